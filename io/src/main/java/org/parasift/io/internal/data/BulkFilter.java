@@ -13,6 +13,14 @@ public abstract class BulkFilter extends BulkInput {
         this.in = in;
     }
 
+    /**
+     * Returns whether a gzip member begins, or ends with a correct checksum, between two recent offsets, both inclusive. An
+     * end is known once a byte after it has been read.
+     */
+    public boolean hasMemberBoundary(long from, long to) {
+        return in instanceof BulkFilter filter && filter.hasMemberBoundary(from, to);
+    }
+
     @Override
     public int available() throws IOException {
         return in.available();

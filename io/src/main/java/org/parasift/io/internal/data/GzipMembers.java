@@ -2,6 +2,9 @@ package org.parasift.io.internal.data;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -28,6 +31,10 @@ final class GzipMembers extends BulkFilter {
     private static final int COMMENT = 16;
     private static final int RESERVED = 0xE0;
 
+    /** The number of boundaries that are kept, which covers what the readers buffer. */
+    private static final int MAX_BOUNDARIES = 1 << 12;
+
+    private final NavigableSet<Long> boundaries = new TreeSet<>(List.of(0L));
     private final Inflater inflater = new Inflater(true);
     private final CRC32 check = new CRC32();
     private final byte[] buffer = new byte[1 << 16];
@@ -62,6 +69,10 @@ final class GzipMembers extends BulkFilter {
                     inMember = false;
                     checkEnd();
                     unpackedBefore = unpacked;
+                    boundaries.add(unpacked);
+                    if (boundaries.size() > MAX_BOUNDARIES) {
+                        boundaries.pollFirst();
+                    }
                 } else if (inflater.needsDictionary()) {
                     throw damage();
                 } else if (fill()) {
@@ -76,6 +87,11 @@ final class GzipMembers extends BulkFilter {
             damage.initCause(e);
             throw damage;
         }
+    }
+
+    @Override
+    public boolean hasMemberBoundary(long from, long to) {
+        return !boundaries.subSet(from, true, to, true).isEmpty();
     }
 
     /** Returns the data before any damage first; the next call reports the damage. */

@@ -8,11 +8,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
 import org.netpreserve.jwarc.MessageHeaders;
 import org.netpreserve.jwarc.WarcParser;
+import org.parasift.io.internal.data.BulkFilter;
 import org.parasift.io.internal.data.DamagedException;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.RecordOptions;
@@ -30,7 +33,18 @@ final class WarcRecords {
     private static final int BUFFER = 1 << 16;
     private static final int MAX_HEADER = 1 << 20;
     private static final String NO_RECORD = "no valid record header at byte ";
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
+    /** Ends a file that was copied as text on Windows. */
+    private static final int CONTROL_Z = 0x1A;
+
+    /** The start of the URLs that crawlers write to ARC files. */
+    private static final Pattern SCHEME = Pattern.compile("(?i)(https?|ftp|filedesc)://|dns:");
+
+    /** The IP address and the date in an ARC header. */
+    private static final Pattern AFTER_URL = Pattern.compile(" \\d{1,3}(\\.\\d{1,3}){3} \\d{8,14} ");
+
+    private final InputStream source;
     private final BoundedInputStream in;
     private final long largest;
     private final byte[] chunk = new byte[512];
@@ -60,6 +74,7 @@ final class WarcRecords {
 
     /** Creates a reader that skips blocks of more than {@code largest} bytes. */
     WarcRecords(InputStream in, long largest) throws IOException {
+        this.source = in;
         this.in = BoundedInputStream.builder()
                 .setInputStream(new BufferedInputStream(withoutReadAhead(in), BUFFER))
                 .get();
@@ -92,13 +107,13 @@ final class WarcRecords {
                 return null;
             }
             long start = in.getCount();
-            WarcParser parser = newParser();
-            if (!parseHeader(parser)) {
+            WarcParser parser = readHeader();
+            if (!parser.isFinished()) {
                 return end(parser.headers(), NO_RECORD + start + IoMessages.REST_UNREAD);
             }
             boolean isArc = parser.version().getProtocol().equals("ARC");
             header = isArc ? withUtf8Address(parser.headers()) : parser.headers();
-            return entry(header, isArc);
+            return entry(header, isArc, start);
         } catch (DamagedException e) {
             return end(header, e.getMessage() + IoMessages.REST_UNREAD);
         }
@@ -115,19 +130,26 @@ final class WarcRecords {
         return parser;
     }
 
-    private boolean parseHeader(WarcParser parser) throws IOException {
+    /** Reads a header. The parser is not finished if the header is malformed. */
+    private WarcParser readHeader() throws IOException {
+        if (!isAtVersionOrEnd()) {
+            String line = peekLine();
+            in.skipNBytes(line.length());
+            return parseArcHeader(line);
+        }
+        WarcParser parser = newParser();
         while (!parser.isFinished()) {
             in.mark(chunk.length);
             int read = in.read(chunk);
             if (read < 0 || parser.isError() || parser.position() > MAX_HEADER) {
-                return false;
+                break;
             }
             ByteBuffer bytes = ByteBuffer.wrap(chunk, 0, read);
             parser.parse(bytes);
             in.reset();
             in.skipNBytes(bytes.position());
         }
-        return true;
+        return parser;
     }
 
     /** jwarc decodes the URL of an ARC record as Latin-1. */
@@ -139,7 +161,7 @@ final class WarcRecords {
                 "Content-Length", header.first("Content-Length").orElse(""));
     }
 
-    private Entry entry(MessageHeaders header, boolean isArc) throws IOException {
+    private Entry entry(MessageHeaders header, boolean isArc, long start) throws IOException {
         String promised = header.first("Content-Length").orElse("");
         if (!promised.matches("\\d{1,18}")) {
             return end(header, "no length (found '" + promised + "')" + IoMessages.REST_UNREAD);
@@ -152,7 +174,7 @@ final class WarcRecords {
         if (found < length) {
             return end(header, "cut off (" + found + " of " + length + " promised bytes)");
         }
-        if (!isAtRecordEnd(isArc, block)) {
+        if (!isAtRecordEnd(isArc, start, block)) {
             String cause = "a wrong length or a damaged next record (no record begins after the " + length
                     + " promised bytes)";
             return end(header, cause + IoMessages.REST_UNREAD);
@@ -161,29 +183,33 @@ final class WarcRecords {
     }
 
     /**
-     * Returns whether the framing confirms the end of a block: after any padding, the file or a gzip member ends, or another
-     * record begins. A blank line is no evidence, because pages have them too. Reading on also verifies the checksum of a
-     * member that ends here.
+     * Returns whether the framing confirms the end of a block: after any padding, the file ends, another record begins, or a
+     * gzip member ends and the record began with one. A blank line is no evidence, because pages have them too. Reading on
+     * also verifies the checksum of a member that ends here.
      */
-    private boolean isAtRecordEnd(boolean isArc, byte[] block) throws IOException {
+    private boolean isAtRecordEnd(boolean isArc, long start, byte[] block) throws IOException {
         long end = in.getCount();
         long stray = Long.MAX_VALUE; // the first byte that belongs to no record
+        boolean fillsMembers = false;
         try {
             boolean beginsLine = skipPadding() > 0 || block.length == 0 || block[block.length - 1] == '\n';
-            // Only the line break shows where the URL of an ARC header begins.
-            if (isAtVersionOrEnd() || (isArc && beginsLine && isAtArcHeader())) {
+            if (isAtVersionOrEnd() || (isArc && isAtArcHeader(beginsLine))) {
                 return true;
             }
             stray = in.getCount();
+            fillsMembers = source instanceof BulkFilter filter
+                    && filter.hasMemberBoundary(start, start)
+                    && filter.hasMemberBoundary(end, stray);
+            pending = NO_RECORD + stray;
             // A damaged member may decompress to anything, and only its checksum further on shows that.
             IOUtils.skip(in, MAX_HEADER);
-            return false;
+            return fillsMembers;
         } catch (DamagedException e) {
             if (e.intact() < end) {
                 throw e;
             }
             pending = String.valueOf(e.getMessage());
-            return e.intact() <= stray;
+            return fillsMembers || e.intact() <= stray;
         }
     }
 
@@ -195,10 +221,24 @@ final class WarcRecords {
     /** Skips the padding between records, and counts its line ends. */
     private int skipPadding() throws IOException {
         int lines = 0;
-        for (int b = peek(); b == '\n' || b == '\r' || b == ' ' || b == 0; b = peek()) {
-            lines += in.read() == '\n' ? 1 : 0;
-        }
+        do {
+            for (int b = peek(); b == '\n' || b == '\r' || b == ' ' || b == 0 || b == CONTROL_Z; b = peek()) {
+                lines += in.read() == '\n' ? 1 : 0;
+            }
+        } while (skipByteOrderMark());
         return lines;
+    }
+
+    /** Concatenated files may have one each. */
+    private boolean skipByteOrderMark() throws IOException {
+        in.mark(BYTE_ORDER_MARK.length);
+        for (byte b : BYTE_ORDER_MARK) {
+            if (in.read() != Byte.toUnsignedInt(b)) {
+                in.reset();
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the next byte without consuming it, or -1 at the end. */
@@ -217,8 +257,20 @@ final class WarcRecords {
         return Arrays.equals(next, Arrays.copyOf(VERSION, next.length));
     }
 
-    /** Returns whether the next line is an ARC header. It waits for no input beyond that line. */
-    private boolean isAtArcHeader() throws IOException {
+    /** Returns whether the next line is an ARC header, as far as the file goes. It waits for no input beyond that line. */
+    private boolean isAtArcHeader(boolean beginsLine) throws IOException {
+        String line = peekLine();
+        boolean hasScheme = SCHEME.matcher(line).lookingAt();
+        if (!beginsLine) {
+            // After a length that is 3 too large, jwarc would accept the URL tp://example.org/.
+            return hasScheme && parse(line).isFinished();
+        }
+        boolean isCutOff = !line.endsWith("\n") && line.length() < MAX_HEADER;
+        return (hasScheme && isCutOff) || parseArcHeader(line).isFinished();
+    }
+
+    /** Returns the next line with its terminator, as ISO 8859-1, without consuming it. */
+    private String peekLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         in.mark(MAX_HEADER);
         for (int next = in.read(); next >= 0; next = in.read()) {
@@ -228,8 +280,22 @@ final class WarcRecords {
             }
         }
         in.reset();
+        return line.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Old crawlers left spaces in URLs, which jwarc 0.37.0 rejects. They become {@code %20}. */
+    private static WarcParser parseArcHeader(String line) {
+        WarcParser parser = parse(line);
+        Matcher rest = AFTER_URL.matcher(line);
+        if (parser.isFinished() || !SCHEME.matcher(line).lookingAt() || !rest.find()) {
+            return parser;
+        }
+        return parse(line.substring(0, rest.start()).replace(" ", "%20") + line.substring(rest.start()));
+    }
+
+    private static WarcParser parse(String line) {
         WarcParser parser = newParser();
-        parser.parse(ByteBuffer.wrap(line.toByteArray()));
-        return parser.isFinished();
+        parser.parse(ByteBuffer.wrap(line.getBytes(StandardCharsets.ISO_8859_1)));
+        return parser;
     }
 }

@@ -183,6 +183,56 @@ class WarcDocumentsTest {
     }
 
     @Test
+    void arcRecordsNeedNoLineBreakBetweenThem() throws IOException {
+        byte[] first = arc("http://a.example/", 0);
+        byte[] second = arc("https://b.example/", 0);
+        String[] pages = {"http://a.example/: " + TALKS, "https://b.example/: " + TALKS};
+        assertThat(read(first, second)).containsExactly(pages);
+        assertThat(readMembers(first, second)).containsExactly(pages);
+        for (int error = -40; error < 40; error++) {
+            if (error != 0) {
+                assertThat(read(arc("http://a.example/", error), second))
+                        .as("off by %d", error)
+                        .singleElement()
+                        .asString()
+                        .contains(" failed: ", "a wrong length");
+            }
+        }
+    }
+
+    @Test
+    void anArcUrlMayContainSpaces() throws IOException {
+        byte[] page = concat(arc("http://a.example/", 0), bytes("\n"));
+        assertThat(read(page, arc("http://a.example/b c d", 0), bytes("\n"), page))
+                .containsExactly(
+                        "http://a.example/: " + TALKS,
+                        "http://a.example/b%20c%20d: " + TALKS,
+                        "http://a.example/: " + TALKS);
+    }
+
+    @Test
+    void anArcHeaderThatIsCutOffDoesNotCostThePageBeforeIt() throws IOException {
+        List<String> texts = read(arc("http://a.example/", 0), bytes("\nhttp://b.example/ 192."));
+        assertThat(texts).hasSize(2).startsWith("http://a.example/: " + TALKS);
+        assertThat(texts.get(1)).contains(" failed: ", "no valid record header");
+    }
+
+    @Test
+    void aGzipMemberConfirmsTheRecordThatFillsIt() throws IOException {
+        byte[] junk = bytes("garbage\r\n");
+        String page = "last: The last page.";
+        assertThat(readMembers(LAST, LAST, junk, LAST))
+                .containsExactly(page, page, "c failed: no valid record header at byte " + 2 * LAST.length + UNREAD);
+        assertThat(readMembers(arc("http://a.example/", 0), junk)).hasSize(2).startsWith("http://a.example/: " + TALKS);
+        assertThat(readMembers(arc("http://a.example/", -9), junk))
+                .singleElement()
+                .asString()
+                .contains(" failed: ", "a wrong length");
+        // Members of a fixed size end anywhere, also inside a page.
+        assertThat(readMembers(concat(LAST, LAST), junk).get(1)).contains(" failed: ", "a wrong length");
+    }
+
+    @Test
     void laterDamageToTheCompressionDoesNotConfirmAWrongLength() throws IOException {
         String text = new String(LAST, StandardCharsets.UTF_8);
         byte[] lying = gzip(bytes(text.replaceFirst("Content-Length: \\d+", "Content-Length: 70")));
@@ -237,7 +287,18 @@ class WarcDocumentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\n", "\n\n", "\n\n\n\n", "\r\n", "\r\n\r\n\r\n\n", "\r\n\r\n\0\0\0"})
+    @ValueSource(
+            strings = {
+                "",
+                "\n",
+                "\n\n",
+                "\n\n\n\n",
+                "\r\n",
+                "\r\n\r\n\r\n\n",
+                "\r\n\r\n\0\0\0",
+                "\r\n\r\n\032",
+                "\r\n\r\n\uFEFF"
+            })
     void everyPageIsReadOnceWhateverSeparatesTheRecords(String separator) throws IOException {
         byte[] page = concat(Arrays.copyOf(LAST, LAST.length - 4), bytes(separator));
         assertThat(read(page, page)).containsExactly("last: The last page.", "last: The last page.");
@@ -378,6 +439,24 @@ class WarcDocumentsTest {
                                     + ((InputDocument.Failed) document).reason().replaceFirst("^c.warc: [^:]*: ", ""));
         }
         return texts;
+    }
+
+    /** Reads a crawl with one gzip member per part. */
+    private static List<String> readMembers(byte[]... parts) throws IOException {
+        ByteArrayOutputStream crawl = new ByteArrayOutputStream();
+        for (byte[] part : parts) {
+            crawl.write(gzip(part));
+        }
+        try (WarcDocuments documents =
+                open(Decompression.open(new ByteArrayInputStream(crawl.toByteArray()), "c.gz", 200))) {
+            return texts(documents);
+        }
+    }
+
+    /** Returns an ARC record without a final line break, whose length is off by {@code error}. */
+    private static byte[] arc(String url, int error) {
+        String block = "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n<html><p>" + TALKS + "</p></html>";
+        return bytes(url + " 192.0.2.1 20260101000000 text/html " + (block.length() + error) + "\n" + block);
     }
 
     private static byte[] page(String text) {
