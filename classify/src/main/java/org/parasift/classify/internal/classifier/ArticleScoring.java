@@ -96,9 +96,11 @@ public final class ArticleScoring {
         return settings;
     }
 
-    /** Returns the scoring of the same article without the topic filter. */
+    /** Returns the scoring of the same article without the topic filter. It reuses the scores of the markup, if any. */
     public ArticleScoring anyTopic() {
-        return new ArticleScoring(model, analyzers, settings.withAnyTopic(true), markup, context);
+        ArticleScoring unfiltered = new ArticleScoring(model, analyzers, settings.withAnyTopic(true), markup, context);
+        unfiltered.scoredPage = scoredPage;
+        return unfiltered;
     }
 
     /** Returns the scoring of single texts with this article's site and title. */

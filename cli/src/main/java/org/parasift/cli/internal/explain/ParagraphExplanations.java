@@ -8,7 +8,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
@@ -22,6 +21,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.cleaning.CleaningResult;
+import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
@@ -76,22 +76,22 @@ public final class ParagraphExplanations {
                     all == 1 ? "0, it has one paragraph" : "0 to " + (all - 1));
         }
         StringBuilder text = new StringBuilder();
-        ArticleInput input = document.input();
-        ArticleCleaner cleaner = ArticleCleaner.of(classifier);
-        CleaningResult filtered = CleaningResult.of(cleaner.wholeLines().clean(input));
+        CleaningResult filtered =
+                CleaningResult.of(ArticleCleaner.of(classifier).wholeLines().clean(document.input()));
         List<Verdict> verdicts = filtered.verdicts();
         Optional<Topic> topic = filtered.topic();
         topic.ifPresent(found -> explainTopic(text, document, filtered.scoring(), found));
         // Older models have no topic model; their topic score is explained with each paragraph.
-        ArticleCleaner own = topic.isPresent() ? cleaner.anyTopic() : cleaner;
-        CleaningResult cleaned = CleaningResult.of(wholeLines.applyTo(own).clean(input));
+        ArticleScoring own = topic.isPresent() ? filtered.scoring().anyTopic() : filtered.scoring();
+        CleaningResult unfiltered =
+                topic.isPresent() ? CleaningRules.NONE.inWholeLines().clean(own) : filtered;
+        CleaningResult cleaned = wholeLines.isSet() ? unfiltered : CleaningRules.NONE.clean(own);
         Map<Integer, String> segments = explainSegments(document, cleaned);
         IntFunction<List<String>> around = context.of(article);
         boolean isFiltered =
                 topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         // A single paragraph that passes the topic filter can still get its score from the topic.
         boolean passesFilter = topic.isPresent() && topic.get().status() != Topic.Status.OFF_TOPIC;
-        CleaningResult unfiltered = CleaningResult.of(own.wholeLines().clean(input));
         CleaningResult explained = passesFilter ? filtered : unfiltered;
         ArticleScoring scoring = explained.scoring();
         Map<Paragraph, String> reasons = hasNetwork(classifier.model()) ? removalReasons(explained) : Map.of();
