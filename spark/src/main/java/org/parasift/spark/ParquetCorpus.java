@@ -52,6 +52,9 @@ final class ParquetCorpus {
     private final StructType columns;
     private final Notices notices = new Notices();
 
+    /** The types with which a file is read, and whether it has a text column of its own. */
+    private record Shape(StructType types, boolean hasText) {}
+
     /**
      * Reads the columns of each file from its footer.
      *
@@ -165,10 +168,10 @@ final class ParquetCorpus {
             CollectionAccumulator<TaskReport> reports) {
         List<Dataset<Row>> classified = new ArrayList<>();
         tables(slices, all)
-                .forEach((types, rows) ->
-                        classified.add(rowMapper(all, types).classified(rows, checksTexts, model, reports)));
+                .forEach((shape, rows) ->
+                        classified.add(rowMapper(all, shape).classified(rows, checksTexts, model, reports)));
         if (Slice.filesOf(slices).anyMatch(damaged::containsKey)) {
-            StructType result = rowMapper(all, all).result();
+            StructType result = rowMapper(all, new Shape(all, true)).result();
             Object[] others = new Object[result.length() - 2 - RowClassifier.COLUMNS.length()];
             ClassifiedRows failed = new ClassifiedRows(model, reports);
             List<Row> rows = Slice.filesOf(slices)
@@ -188,14 +191,14 @@ final class ParquetCorpus {
         return (schema, mapper) -> {
             List<Dataset<Row>> mapped = new ArrayList<>();
             tables(slices, all)
-                    .forEach((types, rows) -> mapped.add(rowMapper(all, types).mapped(rows, schema, mapper)));
+                    .forEach((shape, rows) -> mapped.add(rowMapper(all, shape).mapped(rows, schema, mapper)));
             return union(mapped);
         };
     }
 
-    private ParquetRows rowMapper(StructType all, StructType types) {
+    private ParquetRows rowMapper(StructType all, Shape shape) {
         try {
-            return new ParquetRows(all, types, options);
+            return new ParquetRows(all, shape.types, shape.hasText, options);
         } catch (MalformedDataException e) {
             throw new InputException(folders.above(), e.line(), String.valueOf(e.getMessage()), e);
         }
@@ -205,23 +208,28 @@ final class ParquetCorpus {
         return tables.stream().reduce(Dataset::union).orElseGet(spark::emptyDataFrame);
     }
 
-    /** Reads files with equal types together, adding each row's file and row number. */
-    private Map<StructType, Dataset<Row>> tables(List<Slice> slices, StructType all) {
-        Map<StructType, StructType> types = new HashMap<>();
-        Map<StructType, List<String>> together = new LinkedHashMap<>();
-        Map<StructType, Dataset<Row>> tables = new LinkedHashMap<>();
+    /** Reads files of the same shape together, adding each row's file and row number. */
+    private Map<Shape, Dataset<Row>> tables(List<Slice> slices, StructType all) {
+        Map<StructType, Shape> shapes = new HashMap<>();
+        Map<Shape, List<String>> together = new LinkedHashMap<>();
+        Map<Shape, Dataset<Row>> tables = new LinkedHashMap<>();
         Slice.filesOf(slices).filter(own::containsKey).forEach(file -> {
-            StructType read = types.computeIfAbsent(own.get(file), unread -> ParquetColumns.read(all, unread));
+            Shape shape = shapes.computeIfAbsent(own.get(file), unread -> shape(all, unread));
             String name = SliceReader.pattern(file);
             if (damaged.containsKey(file)) {
-                tables.merge(read, located(readable(List.of(name), read, true), read), Dataset::union);
+                tables.merge(shape, located(readable(List.of(name), shape.types, true), shape.types), Dataset::union);
             } else {
-                together.computeIfAbsent(read, unseen -> new ArrayList<>()).add(name);
+                together.computeIfAbsent(shape, unseen -> new ArrayList<>()).add(name);
             }
         });
-        together.forEach(
-                (read, names) -> tables.merge(read, located(readable(names, read, false), read), Dataset::union));
+        together.forEach((shape, names) ->
+                tables.merge(shape, located(readable(names, shape.types, false), shape.types), Dataset::union));
         return tables;
+    }
+
+    private Shape shape(StructType all, StructType ofFile) {
+        StructType types = ParquetColumns.read(all, ofFile);
+        return new Shape(types, rowMapper(all, new Shape(types, true)).findsTextIn(ofFile));
     }
 
     private Dataset<Row> readable(List<String> names, StructType types, boolean damaged) {

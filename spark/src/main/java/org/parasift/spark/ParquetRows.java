@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.spark.api.java.function.MapPartitionsFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
@@ -45,6 +47,7 @@ import org.parasift.text.ParagraphSplitter;
 final class ParquetRows implements Serializable {
     private static final long serialVersionUID = 1;
     private static final int ABSENT = -1;
+    private static final String FILLER = "A text.";
 
     private final ReadSettings options;
     private final StructType columns;
@@ -53,6 +56,7 @@ final class ParquetRows implements Serializable {
     private final int text;
     private final int id;
     private final boolean isNested;
+    private final boolean filesHaveText;
     /** The columns that pass through unchanged. */
     private final int[] others;
 
@@ -63,9 +67,11 @@ final class ParquetRows implements Serializable {
      *
      * @param columns the columns with their output types
      * @param types the same columns with their types in the files
+     * @param filesHaveText whether the files themselves have a text column; Spark fills a missing one with nulls
      * @throws MalformedDataException if there is no text column
      */
-    ParquetRows(StructType columns, StructType types, ReadSettings options) {
+    ParquetRows(StructType columns, StructType types, boolean filesHaveText, ReadSettings options) {
+        this.filesHaveText = filesHaveText;
         this.options = options;
         this.columns = columns;
         this.types = types;
@@ -85,6 +91,40 @@ final class ParquetRows implements Serializable {
 
     private RecordOptions recordOptions() {
         return options.ofRecords("Parquet", true);
+    }
+
+    /** Returns whether a file with these columns of its own can hold a text, by searching a row that has all of them filled. */
+    boolean findsTextIn(StructType own) {
+        List<String> present = List.of(own.fieldNames());
+        if (present.containsAll(List.of(names))
+                && SparkValues.nestedPaths(own).containsAll(SparkValues.nestedPaths(types))) {
+            return true; // the keys of a map are not in the schema, so the search could miss the text
+        }
+        NestedText nested = new NestedText(recordOptions());
+        if (isNested) {
+            JsonNode row = filled(own);
+            List<JsonNode> values = Stream.of(names)
+                    .map(name -> row.has(name) ? row.get(name) : JsonNodeFactory.instance.nullNode())
+                    .toList();
+            return !nested.find(List.of(names), values).text().isEmpty();
+        }
+        try {
+            int chosen = nested.column(List.of(names), i -> present.contains(names[i]) ? FILLER : "");
+            return present.contains(names[chosen == ABSENT ? text : chosen]);
+        } catch (MalformedDataException onlyErrorColumns) {
+            return false;
+        }
+    }
+
+    private static JsonNode filled(DataType type) {
+        if (type instanceof StructType struct) {
+            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            Stream.of(struct.fields()).forEach(field -> object.set(field.name(), filled(field.dataType())));
+            return object;
+        }
+        return type instanceof ArrayType list
+                ? JsonNodeFactory.instance.arrayNode().add(filled(list.elementType()))
+                : JsonNodeFactory.instance.textNode(FILLER);
     }
 
     /** Returns the output schema. */
@@ -237,6 +277,10 @@ final class ParquetRows implements Serializable {
     private String error(Row row, NestedText.Found found) {
         if (!found.error().isEmpty()) {
             return found.error();
+        }
+        if (!filesHaveText && found.text().isBlank()) {
+            String column = isNested ? "text column" : "column '" + names[text] + "'";
+            return "no " + column + " in this file (expected the text, as in other files)";
         }
         boolean tooLarge = found.text().length() > options.largestRecord();
         return tooLarge ? RecordOptions.tooLarge(options.largestRecord()) : misfit(row);

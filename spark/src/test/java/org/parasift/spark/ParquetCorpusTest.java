@@ -73,6 +73,47 @@ class ParquetCorpusTest {
     }
 
     @Test
+    void aNullTextPassesOnlyIfItsFileHasTheColumn() throws Exception {
+        write("flat/1.parquet", "('a', 'One.'), ('b', null) as t(id, text)");
+        write("flat/2.parquet", "('c', '<p>Two.</p>') as t(id, story_html)");
+        write("flat/3.parquet", "('d', string(null), 1) as t(id, text, n)");
+        write("nested/1.parquet", "('a', named_struct('content', 'One.')), ('b', null) as t(id, data)");
+        write("nested/2.parquet", "('c', named_struct('other', 'Two.')) as t(id, data)");
+        write("nested/3.parquet", "('d', named_struct('content', 'Three.'), 1), ('f', null, 1) as t(id, data, n)");
+        write("nested/4.parquet", "('e', 2) as t(id, n)");
+        assertThat(judged(folder.resolve("flat"), "concat_ws(' ', id, status, reason) as r"))
+                .containsExactly(
+                        "{\"r\":\"a ok\"}",
+                        "{\"r\":\"b ok\"}",
+                        "{\"r\":\"c error 2.parquet:1: no column 'text' in this file (expected the text, as in other files)\"}",
+                        "{\"r\":\"d ok\"}");
+        assertThat(judged(folder.resolve("nested"), "concat_ws(' ', id, status) as r"))
+                .containsExactly(
+                        "{\"r\":\"a ok\"}",
+                        "{\"r\":\"b ok\"}",
+                        "{\"r\":\"c error\"}",
+                        "{\"r\":\"d ok\"}",
+                        "{\"r\":\"e error\"}",
+                        "{\"r\":\"f ok\"}");
+    }
+
+    @Test
+    void jsonAndTablesWithoutTheTextFieldFailToo() throws Exception {
+        Path json = Files.createDirectory(folder.resolve("json"));
+        Files.writeString(json.resolve("1.jsonl"), "{\"id\":\"a\",\"text\":\"One.\"}\n{\"id\":\"b\",\"n\":1}\n");
+        Files.writeString(json.resolve("2.jsonl"), "{\"id\":\"c\",\"n\":2}\n");
+        Local.Run run = Local.spark(json, folder.resolve("out json"));
+        assertThat(run.code()).as(run.err()).isOne();
+        assertThat(run.err()).contains("2 failed");
+        Path tables = Files.createDirectory(folder.resolve("tables"));
+        Files.writeString(tables.resolve("1.csv"), "id,text\na,One.\n");
+        Files.writeString(tables.resolve("2.csv"), "id,n\nb,2\n");
+        run = Local.spark(tables, folder.resolve("out tables"));
+        assertThat(run.code()).as(run.err()).isOne();
+        assertThat(run.err()).contains("2.csv");
+    }
+
+    @Test
     void rowsOfAnotherTypeAreErrorsWhateverTheOrderOfTheFiles() throws Exception {
         String texts = "('a', 'The talks go on.', 1), ('b', 'Troops crossed the border.', 2) as t(id, text, n)";
         String numbers = "('c', 5L, 3) as t(id, text, n)";
