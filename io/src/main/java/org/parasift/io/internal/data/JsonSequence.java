@@ -167,7 +167,7 @@ final class JsonSequence {
             } catch (JsonProcessingException e) {
                 // Among JSON Lines, {"text":"a␊"b" c"} is a record with a stray line break, and intact lines follow it.
                 // The lines of an oversized value have left the window, so they cannot be read again.
-                if (onePerLine && head.isEmpty() ? object.isPrettyPrinted() : object.spansLines()) {
+                if ((onePerLine && head.isEmpty()) ? object.isPrettyPrinted() : object.spansLines()) {
                     takeRest(object.describe(e, pieceLine), stalled);
                 } else {
                     takeLine();
