@@ -14,6 +14,7 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.classifier.ArticleAnalysis.Results;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -183,6 +184,13 @@ public final class ArticleScoring {
         return model.topicFilter().isEmpty()
                 ? List.of()
                 : analyzers.use(analyzer -> analyzer.topic(table(analyzer)).words());
+    }
+
+    /** Returns what a correction of the topic model reads; empty if the topic is not checked. */
+    public Optional<TopicEvidence> topicEvidence() {
+        return model.topicFilter()
+                .flatMap(present -> analyzers.use(
+                        analyzer -> analyzer.topic(table(analyzer)).evidence()));
     }
 
     /** Returns the code of the language of the article, or of the story of a web page. */

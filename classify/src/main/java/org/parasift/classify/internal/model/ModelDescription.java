@@ -17,11 +17,18 @@ final class ModelDescription {
         }
         if (engine.filtersTopic()) {
             parts.add("topic: "
-                    + engine.newsParts().topicModel().map(TopicModel::name).orElse("geopolitics"));
+                    + engine.newsParts()
+                            .topicModel()
+                            .map(ModelDescription::topic)
+                            .orElse("geopolitics"));
         }
         if (!model.templates().isEmpty()) {
             parts.add("site templates: " + model.templates().list().size());
         }
         return parts.toString();
+    }
+
+    private static String topic(TopicModel model) {
+        return model.name() + (model.correction().isEmpty() ? "" : ", corrected");
     }
 }

@@ -24,6 +24,7 @@ import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.template.TemplateIndex;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -340,6 +341,12 @@ public final class ModelImpl extends Model {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.remove("subject", "any");
         return rescoredBy(requireNews().withTopicModel(topic)).withManifest(manifest);
+    }
+
+    /** Replaces the correction of the topic model, which must be present. */
+    public ModelImpl withTopicCorrection(TopicCorrection correction) {
+        TopicFilter corrected = topicFilter().orElseThrow().withCorrection(correction);
+        return rescoredBy(requireNews().with(engine.newsParts().withTopic(corrected)));
     }
 
     /** Moves the threshold of the topic model, and throws {@link IllegalArgumentException} if there is none. */

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.model;
 import java.io.IOException;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
 
 /**
  * A topic model as part of a news model.
@@ -18,6 +19,11 @@ public record TopicFilter(TopicModel model, boolean enabled) {
     public static TopicFilter read(ModelReader from) {
         boolean enabled = from.readChoice(2, "topic filter") == 1;
         return new TopicFilter(TopicModel.read(from), enabled);
+    }
+
+    /** Replaces the correction, whose terms must come from this topic model. */
+    public TopicFilter withCorrection(TopicCorrection correction) {
+        return new TopicFilter(model.withCorrection(correction), enabled);
     }
 
     public TopicFilter readExtension(ModelReader from) {

@@ -16,6 +16,8 @@ import org.parasift.classify.internal.parts.language.LanguageIdentifier;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.topic.SubwordModel;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.topic.TopicScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;
@@ -64,7 +66,9 @@ public final class TopicModel {
     }
 
     private static TopicModel of(LinearWeights weights, IdfTable idf, double threshold, double review) {
-        return new TopicModel(DEFAULT_NAME, new TopicClassifier(weights.sharing(idf), idf, null, threshold, review));
+        return new TopicModel(
+                DEFAULT_NAME,
+                new TopicClassifier(weights.sharing(idf), idf, null, threshold, review, TopicCorrection.NONE));
     }
 
     /**
@@ -85,7 +89,13 @@ public final class TopicModel {
         if (subwords != null && language.equals(LanguageIdentifier.UNDETERMINED)) {
             language = subwords.wordLanguage();
         }
-        return classifier.topic(classifier.scorer().logit(page, title, paragraph -> true, language));
+        TopicScorer scorer = classifier.scorer();
+        double logit = scorer.logit(page, title, paragraph -> true, language);
+        return classifier.topic(
+                correction().isEmpty()
+                        ? logit
+                        : correction()
+                                .logit(new TopicEvidence(logit, scorer.terms(page, paragraph -> true, language))));
     }
 
     /** {@return the name of the topic; {@code geopolitics} unless the model was {@linkplain #named named}} */
@@ -153,6 +163,15 @@ public final class TopicModel {
      */
     public TopicModel withThresholds(double drop, double uncertain) {
         return new TopicModel(name, classifier.withThresholds(drop, uncertain), identifier);
+    }
+
+    /** {@return what a user's labels change, which is empty for a newly trained model} */
+    public TopicCorrection correction() {
+        return classifier.correction();
+    }
+
+    TopicModel withCorrection(TopicCorrection other) {
+        return new TopicModel(name, classifier.withCorrection(other), identifier);
     }
 
     /** Returns a copy that identifies languages as the model that contains it does. */

@@ -96,6 +96,17 @@ public final class FoldedSubwords {
         }
     }
 
+    /** Weighs the counts by the lengths of the vectors, which are short for common words. */
+    TopicTerms terms(FeatureBuffer counts) {
+        long[] keys = new long[counts.size()];
+        double[] weights = new double[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = lengths.key((int) counts.key(i));
+            weights[i] = Math.sqrt(counts.value(i)) * lengths.weight((int) counts.key(i));
+        }
+        return TopicTerms.of(keys, weights);
+    }
+
     private double term(FeatureBuffer counts, int i) {
         int level = levels[(int) counts.key(i)];
         return Math.sqrt(counts.value(i)) * step * level * Math.abs(level);

@@ -18,9 +18,15 @@ import org.parasift.features.internal.sparse.IdfTable;
  * @param subwords the multilingual part, or null if the model reads the whole text, and only in English
  * @param threshold the probability below which an article is off-topic
  * @param review the probability below which an article is marked for review
+ * @param correction what a user's labels change; its terms belong to this model's vocabulary
  */
 public record TopicClassifier(
-        LinearWeights weights, IdfTable idf, @Nullable SubwordModel subwords, double threshold, double review) {
+        LinearWeights weights,
+        IdfTable idf,
+        @Nullable SubwordModel subwords,
+        double threshold,
+        double review,
+        TopicCorrection correction) {
     public TopicClassifier {
         if (weights.outputs() != 1) {
             throw new IllegalArgumentException("topic model with " + weights.outputs() + " outputs (expected 1)");
@@ -33,12 +39,17 @@ public record TopicClassifier(
 
     /** Returns a copy with another multilingual part. */
     public TopicClassifier with(@Nullable SubwordModel other) {
-        return new TopicClassifier(weights, idf, other, threshold, review);
+        return new TopicClassifier(weights, idf, other, threshold, review, correction);
     }
 
     /** Returns a copy with other thresholds. */
     public TopicClassifier withThresholds(double newThreshold, double newReview) {
-        return new TopicClassifier(weights, idf, subwords, newThreshold, newReview);
+        return new TopicClassifier(weights, idf, subwords, newThreshold, newReview, correction);
+    }
+
+    /** Returns a copy with another correction. */
+    public TopicClassifier withCorrection(TopicCorrection other) {
+        return new TopicClassifier(weights, idf, subwords, threshold, review, other);
     }
 
     /** Creates a scorer for one thread. */

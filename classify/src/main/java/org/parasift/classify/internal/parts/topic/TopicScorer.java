@@ -83,6 +83,20 @@ public final class TopicScorer {
         return Math.max(mean, floor);
     }
 
+    /** Returns the subwords of a story. A model without a multilingual part has the word stems of the whole text instead. */
+    public TopicTerms terms(AnalyzedPage page, IntPredicate story, String language) {
+        if (second != null) {
+            FoldedSubwords folded = second.weights();
+            return folded.terms(subwords.count(spelled(page, language), "", story, folded.vocabulary()));
+        }
+        FeatureBuffer counts = words.count(page, "");
+        return TopicTerms.of(
+                IntStream.range(0, counts.size()).mapToLong(counts::key).toArray(),
+                IntStream.range(0, counts.size())
+                        .mapToDouble(i -> Math.sqrt(counts.value(i)))
+                        .toArray());
+    }
+
     /** Splits the log-odds into the contributions of words, largest first. The remainder is reported as {@code bias}. */
     public List<Reason> explain(AnalyzedPage page, String title, IntPredicate story, String language) {
         double logit = logit(page, title, story, language);

@@ -2,7 +2,7 @@
  * Estimates the topic of an article. Internal: may change in any release.
  *
  * <p>{@code TopicClassifier} holds the weights and thresholds, and {@code TopicScorer} applies them. {@code SubwordModel}
- * and {@code FoldedSubwords} are the multilingual part.
+ * and {@code FoldedSubwords} are the multilingual part. {@code TopicCorrection} holds what a user's labels change.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.topic;

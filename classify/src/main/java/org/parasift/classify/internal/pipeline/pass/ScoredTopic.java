@@ -1,6 +1,10 @@
 package org.parasift.classify.internal.pipeline.pass;
 
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
@@ -8,7 +12,9 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
+import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.topic.TopicScorer;
+import org.parasift.classify.internal.parts.topic.TopicTerms;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
@@ -28,20 +34,27 @@ final class ScoredTopic implements ArticleTopic {
     private final TopicClassifier classifier;
     private final TopicScorer scorer;
     private final AnalyzedPage page;
+    private final BitSet story;
     private final IntPredicate isStory;
     private final double bias;
+
+    /** The story before any revision, so that the terms do not depend on the title. */
+    private final BitSet firstStory = new BitSet();
 
     private String title = "";
     private String language = "";
     private double logit;
+    private double uncorrected;
+    private double forParagraphs;
     private Topic.Status status = Topic.Status.NOT_CHECKED;
 
-    /** Creates the result for the texts that are opened in a page; {@code isStory} selects the paragraphs to read. */
-    ScoredTopic(TopicClassifier classifier, AnalyzedPage page, IntPredicate isStory) {
+    /** Creates the result for the texts that are opened in a page; {@code story} selects the paragraphs to read. */
+    ScoredTopic(TopicClassifier classifier, AnalyzedPage page, BitSet story) {
         this.classifier = classifier;
         this.scorer = classifier.scorer();
         this.page = page;
-        this.isStory = isStory;
+        this.story = story;
+        this.isStory = story::get;
         double threshold = classifier.threshold();
         this.bias = OFF_TOPIC + Math.max(-LIMIT, Math.min(LIMIT, StrictMath.log(threshold / (1 - threshold))));
     }
@@ -50,6 +63,8 @@ final class ScoredTopic implements ArticleTopic {
     void estimate(String newTitle, String newLanguage) {
         title = newTitle;
         language = newLanguage;
+        firstStory.clear();
+        firstStory.or(story);
         set(scorer.logit(page, title, isStory, language));
     }
 
@@ -85,8 +100,25 @@ final class ScoredTopic implements ArticleTopic {
         return isClear;
     }
 
+    /**
+     * Applies the user's correction, as the last step. It does not change how the paragraphs of an article are scored: a
+     * sports report that is labelled relevant would otherwise lose its story as soft news.
+     */
+    void correct(boolean isSingleParagraph) {
+        uncorrected = logit;
+        if (!classifier.correction().isEmpty()) {
+            set(classifier.correction().logit(new TopicEvidence(uncorrected, terms())));
+        }
+        forParagraphs = isSingleParagraph ? Math.max(logit, uncorrected) : uncorrected;
+    }
+
+    private TopicTerms terms() {
+        return scorer.terms(page, firstStory::get, language);
+    }
+
     private void set(double newLogit) {
         logit = newLogit;
+        forParagraphs = newLogit;
         status = classifier.status(logit);
     }
 
@@ -111,7 +143,7 @@ final class ScoredTopic implements ArticleTopic {
 
     @Override
     public double probability() {
-        return Logistic.of(logit);
+        return Logistic.of(forParagraphs);
     }
 
     @Override
@@ -120,7 +152,19 @@ final class ScoredTopic implements ArticleTopic {
     }
 
     @Override
+    public Optional<TopicEvidence> evidence() {
+        return Optional.of(new TopicEvidence(uncorrected, terms()));
+    }
+
+    @Override
     public List<Reason> words() {
-        return scorer.explain(page, title, isStory, language);
+        List<Reason> reasons = new ArrayList<>(scorer.explain(page, title, isStory, language));
+        if (logit != uncorrected) {
+            boolean isCopy = classifier.correction().original(terms()).isPresent();
+            reasons.add(new Reason(
+                    isCopy ? "your label on this article" : "your labels on similar articles", 1, logit - uncorrected));
+            reasons.sort(Comparator.comparingDouble(reason -> -Math.abs(reason.contribution())));
+        }
+        return reasons;
     }
 }

@@ -26,7 +26,8 @@ import org.parasift.features.internal.page.AnalyzedPage;
 
 /**
  * Estimates the topic of an article from its title and its story, which is the units that their own scores keep. An article
- * whose story cannot be told from its surroundings gets up to even odds, which the default thresholds mark for review.
+ * whose story cannot be told from its surroundings gets up to even odds, which the default thresholds mark for review. A user's
+ * correction applies last.
  */
 public final class TopicPass implements Pass {
     /** A shorter text in another language may be identified, but says too little about its topic. */
@@ -80,7 +81,7 @@ public final class TopicPass implements Pass {
         this.classifier = classifier;
         this.policy = policy;
         this.page = textScorer.text().page();
-        this.topic = new ScoredTopic(classifier, page, isStory);
+        this.topic = new ScoredTopic(classifier, page, story);
         this.ownPrediction = new UnitPrediction(new UnitScores(textScorer));
     }
 
@@ -100,9 +101,11 @@ public final class TopicPass implements Pass {
             if (spamFree.isPresent() && table.size() > 1 && mayBeHiddenBySpam()) {
                 reviseWithoutSpam(table, spamFree.get());
             }
-            if (SingleParagraphPass.isSingleParagraph(table, textScorer.text())) {
+            boolean isSingleParagraph = SingleParagraphPass.isSingleParagraph(table, textScorer.text());
+            if (isSingleParagraph) {
                 topic.addUpToEvenOdds(settings.get(PassSetting.TOPIC_SINGLE_BONUS) + bonusForHardNews(table));
             }
+            topic.correct(isSingleParagraph);
             table.setTopic(topic);
         } else {
             table.setTopic(ArticleTopic.NONE);

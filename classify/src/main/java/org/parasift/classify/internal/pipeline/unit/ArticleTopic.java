@@ -1,10 +1,12 @@
 package org.parasift.classify.internal.pipeline.unit;
 
 import java.util.List;
+import java.util.Optional;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.parts.topic.TopicEvidence;
 
 /** The topic of an article, and the minimum spam score that it gives the article's units. */
 public interface ArticleTopic {
@@ -32,7 +34,10 @@ public interface ArticleTopic {
         return Topic.Status.NOT_CHECKED;
     }
 
-    /** Returns the probability that the article is on-topic, or NaN if it was not checked. Allocates nothing. */
+    /**
+     * Returns the probability by which the passes score paragraphs, or NaN if the topic was not checked. Allocates nothing.
+     * It can differ from that of the {@link #result} if the user has corrected the topic model.
+     */
     default double probability() {
         return Double.NaN;
     }
@@ -40,6 +45,11 @@ public interface ArticleTopic {
     /** Returns the status with its probability. */
     default Topic result() {
         return Topic.NOT_CHECKED;
+    }
+
+    /** Returns the input of a correction of the topic model, unless the topic was not checked. */
+    default Optional<TopicEvidence> evidence() {
+        return Optional.empty();
     }
 
     /** Returns the contributions of words to the log-odds of the topic. */
