@@ -21,6 +21,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.wording.JavaWording;
 
@@ -46,7 +47,7 @@ final class LabelledLists {
         } catch (IOException e) {
             throw new UncheckedIOException(e); // streams in memory do not fail
         }
-        if (corpus.labels().size() < 2) {
+        if (corpus.labels().size() < 2 && !ArticleLabels.nameTopics(corpus)) {
             throw new IllegalArgumentException("all texts have the label "
                     + MalformedDataException.quote(corpus.labels().get(0)) + " (expected two or more labels)");
         }

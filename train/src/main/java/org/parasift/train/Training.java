@@ -54,6 +54,8 @@ import org.tribuo.classification.Label;
  * <ul>
  *   <li>Two labels for story and spam fine-tune the built-in model, so that the result can clean articles. They are {@code
  *       spam} and either {@code on-topic} or {@code geopolitics}, or any two of which {@link #dropLabels} names one.
+ *   <li>Whole articles with the labels {@code on-topic} and {@code off-topic}, or one of them, correct the topic filter of
+ *       the model that {@link #startFrom} names.
  *   <li>Other labels give a linear model from scratch, whose settings are selected by cross-validation.
  * </ul>
  *
@@ -96,7 +98,8 @@ public final class Training {
      * @param texts the texts
      * @param labels the label of each text
      * @return a training with the default options
-     * @throws IllegalArgumentException if the lists are empty or differ in length, or there is only one label
+     * @throws IllegalArgumentException if the lists are empty or differ in length, or there is only one label and that
+     *     is neither {@code on-topic} nor {@code off-topic}
      * @throws NullPointerException if an element is null; the message has its index
      */
     public static Training of(List<String> texts, List<String> labels) {
@@ -122,7 +125,7 @@ public final class Training {
      *
      * @param corpus the labelled rows
      * @return a training with the default options
-     * @throws InputException if there is only one label, or a row has several
+     * @throws InputException if a row has several labels, or there is only one and it cannot correct the topic filter
      */
     public static Training of(Corpus corpus) {
         return new Training(TrainingData.of(corpus, CsvColumns.USUAL));
@@ -184,9 +187,9 @@ public final class Training {
     }
 
     /**
-     * Fine-tunes another model than the built-in one.
+     * Fine-tunes another model than the built-in one, or names the model whose topic filter is to be corrected.
      *
-     * @param model a model that is derived from the built-in one
+     * @param model the built-in model, or one that is derived from it
      * @return this training
      * @throws IllegalArgumentException if it is an old tree model
      */

@@ -14,6 +14,7 @@ import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.tuning.TopicSetting;
 import org.parasift.train.internal.wording.JavaWording;
 import org.tribuo.classification.Label;
 
@@ -23,6 +24,10 @@ import org.tribuo.classification.Label;
  * <p>Most runs give a {@link #classifier}. Multi-label data gives a {@link #multiLabelClassifier}, and a Tribuo trainer
  * whose model cannot be converted gives a {@link #tribuoModel}. Asking for another kind, or for its scores, throws an
  * {@link IllegalStateException} that names the right method.
+ *
+ * <p>If articles have corrected the topic filter, the model's manifest has its cross-validated errors. The keys start with
+ * {@code topic.correction.}: {@code lostBefore} and {@code lostAfter} count among the {@code relevant} articles, and {@code
+ * keptBefore} and {@code keptAfter} among the {@code others}. A run that only corrects the filter has no other scores.
  */
 public final class TrainingResult {
     private final Outcome outcome;
@@ -44,7 +49,9 @@ public final class TrainingResult {
 
     /** {@return the model, fitted on all rows} */
     public Model model() {
-        return as(Outcome.SingleLabel.class).model();
+        return outcome instanceof Outcome.CorrectedFilter corrected
+                ? corrected.model()
+                : as(Outcome.SingleLabel.class).model();
     }
 
     /**
@@ -105,7 +112,7 @@ public final class TrainingResult {
         outcome.save(file, TrainingOutput.readersOf(outcome.corpus()));
     }
 
-    /** {@return several lines with the method, the scores as a table by label, and the warnings} */
+    /** {@return several lines with the method, the scores as a table by label, the effect on the topic filter, and the warnings} */
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>(List.of("Method: " + reason()));
@@ -116,9 +123,15 @@ public final class TrainingResult {
         if (outcome instanceof Outcome.MultiLabel multiLabel) {
             lines.add("Cross-validated scores:");
             lines.add(multiLabel.scores().toString().stripTrailing());
-        } else {
+        } else if (!(outcome instanceof Outcome.CorrectedFilter)) {
             lines.add(evaluation().onTrainingData() ? "Scores on training data:" : "Cross-validated scores:");
             lines.add(scores().toString().stripTrailing());
+        }
+        if (outcome instanceof Outcome.FineTuning || outcome instanceof Outcome.CorrectedFilter) {
+            List<String> topic = TopicSetting.describe(model());
+            if (!topic.isEmpty()) {
+                lines.add("Topic: " + String.join("\n  ", topic));
+            }
         }
         warnings.forEach(warning -> lines.add("Warning: " + warning));
         return String.join("\n", lines);
@@ -127,6 +140,10 @@ public final class TrainingResult {
     private <T extends Outcome> T as(Class<T> kind) {
         if (kind.isInstance(outcome)) {
             return kind.cast(outcome);
+        }
+        if (outcome instanceof Outcome.CorrectedFilter) {
+            throw new IllegalStateException(
+                    "only the topic filter was corrected (use classifier, and the entries topic.correction.* of the model's manifest)");
         }
         if (outcome instanceof Outcome.MultiLabel) {
             throw new IllegalStateException(

@@ -31,6 +31,7 @@ import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Handles the labelling page's JSON requests. Text is returned as plain strings, which the page inserts as text.
@@ -107,6 +108,7 @@ public final class LabelApi implements AutoCloseable {
             case "article" -> article(number(request, "article", labelling.size()));
             case "label" -> label(request);
             case "label-all" -> labelAll(request);
+            case "off-topic" -> offTopic(request);
             case "finish" -> finish(request);
             case "undo" -> undo();
             case "try" -> saveModel(request.path("anyway").asBoolean());
@@ -205,10 +207,18 @@ public final class LabelApi implements AutoCloseable {
         int paragraph = number(request, "paragraph", labelling.rows(article).size());
         String label = labelOf(request.path("label"));
         if (request.has("story")) {
-            labelling.keepStory(article, paragraph, labelsOf(request.path("story"), article));
+            labelling.keepStory(article, paragraph, labelsOf(request.path("story"), article), !blind);
         } else {
             labelling.labelAll(article, paragraph, label);
         }
+        teach();
+        return changed(article, paragraph);
+    }
+
+    private JsonNode offTopic(JsonNode request) throws IOException {
+        int article = number(request, "article", labelling.size());
+        int paragraph = number(request, "paragraph", labelling.rows(article).size());
+        labelling.markOffTopic(article, paragraph);
         teach();
         return changed(article, paragraph);
     }
@@ -269,6 +279,8 @@ public final class LabelApi implements AutoCloseable {
                 .put("lately", lesson.latest().articles())
                 .put("changedLately", lesson.latest().changed())
                 .put("paragraphs", lesson.latest().paragraphs());
+        state.put("filterOff", training.hasTurnedFilterOff(lesson));
+        topicLines(lesson).forEach(state.putArray("topic")::add);
         ArrayNode labelled = state.putArray("labelled");
         List<Example> counted = new ArrayList<>();
         for (int number : labelling.labelled()) {
@@ -288,6 +300,7 @@ public final class LabelApi implements AutoCloseable {
                     .put("title", labelling.title(number))
                     .put("first", first.text())
                     .put("done", labelling.isDone(number))
+                    .put("offTopic", labelling.isOffTopic(number))
                     .put("unsure", unsure);
         }
         long accepted =
@@ -315,6 +328,13 @@ public final class LabelApi implements AutoCloseable {
         return state;
     }
 
+    /** Says what the labels have done to the topic filter. Before the first, the manifest describes an earlier training. */
+    private static List<String> topicLines(SiteTraining.Lesson lesson) {
+        return lesson.labelled() == 0
+                ? List.of()
+                : TopicSetting.describe(lesson.classifier().model());
+    }
+
     private JsonNode saveModel(boolean anyway) throws IOException {
         SiteTraining.Lesson lesson = training.await();
         ObjectNode answer = JSON.createObjectNode().set("state", state());
@@ -337,7 +357,6 @@ public final class LabelApi implements AutoCloseable {
         answer.put("paragraphs", lesson.latest().paragraphs())
                 .put("objection", objection.orElse(""))
                 .put("unknown", !clear)
-                .put("topic", manifest.getOrDefault(FineTuner.TOPIC, ""))
                 .put("leftOut", Integer.parseInt(manifest.getOrDefault(FineTuner.LEFT_OUT, "0")));
         ArrayNode missed = answer.putArray("missed");
         new LabelAgreement(lesson.classifier().model(), lesson.labels())
@@ -356,10 +375,14 @@ public final class LabelApi implements AutoCloseable {
 
     /** Returns the message printed on exit. */
     public String summary() {
+        SiteTraining.Lesson lesson = training.lesson();
         int done = labelling.done();
         int unfinished = labelling.labelled().size() - done;
         return NumberFormats.grouped(done) + " of " + NumberFormats.count(labelling.size(), "article") + " done"
-                + (unfinished > 0 ? ", and " + NumberFormats.grouped(unfinished) + " unfinished," : "") + " in " + file;
+                + (unfinished > 0 ? ", and " + NumberFormats.grouped(unfinished) + " unfinished," : "") + " in " + file
+                + (training.hasTurnedFilterOff(lesson)
+                        ? "\ntopic     " + topicLines(lesson).get(0)
+                        : "");
     }
 
     @Override

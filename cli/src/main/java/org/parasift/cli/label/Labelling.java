@@ -16,6 +16,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.text.Sketches;
 
 /**
@@ -167,16 +168,27 @@ public final class Labelling {
         change(article, paragraph, edit);
     }
 
+    /** Labels every paragraph as spam of the kind {@code off-topic}, in one undoable step. */
+    synchronized void markOffTopic(int article, int paragraph) throws IOException {
+        change(article, paragraph, row -> labelled(row, "spam", ArticleLabels.OFF_TOPIC, Sure.YES, false));
+    }
+
+    /** Returns whether the labels are those of {@link #markOffTopic}. */
+    synchronized boolean isOffTopic(int article) {
+        return articles.get(article).stream()
+                .allMatch(row -> row.isCounted() && row.kind().equals(ArticleLabels.OFF_TOPIC));
+    }
+
     /**
-     * Keeps the story of an article that the topic filter drops, in one undoable step. Each paragraph gets its own
-     * suggestion, unless the user labelled it individually.
+     * Keeps the story of a relevant article, in one undoable step. Each paragraph gets its label from {@code story}, unless
+     * the user labelled it individually. {@code suggested} records whether a model chose these labels.
      */
-    synchronized void keepStory(int article, int paragraph, List<String> suggestions) throws IOException {
+    synchronized void keepStory(int article, int paragraph, List<String> story, boolean suggested) throws IOException {
         boolean allSpam =
                 articles.get(article).stream().allMatch(row -> row.label().equals("spam"));
-        Predicate<Example> undecided =
-                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty());
-        fill(article, paragraph, undecided, suggestions, true);
+        Predicate<Example> undecided = row -> row.label().isEmpty()
+                || (allSpam && (row.kind().isEmpty() || row.kind().equals(ArticleLabels.OFF_TOPIC)));
+        fill(article, paragraph, undecided, story, suggested);
     }
 
     private void fill(int article, int paragraph, Predicate<Example> which, List<String> labels, boolean accepted)

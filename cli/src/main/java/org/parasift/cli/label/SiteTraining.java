@@ -79,6 +79,10 @@ final class SiteTraining implements AutoCloseable {
         return lesson;
     }
 
+    boolean hasTurnedFilterOff(Lesson learned) {
+        return before.model().judgesSubject() && !learned.classifier.model().judgesSubject();
+    }
+
     /** Returns whether labels are being learned. */
     boolean isWorking() {
         return !last.isDone();

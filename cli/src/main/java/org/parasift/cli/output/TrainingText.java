@@ -18,6 +18,7 @@ import org.parasift.train.internal.result.Choice;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
@@ -55,7 +56,19 @@ public final class TrainingText {
                 + text.gain();
     }
 
-    /** Describes such a run whose model is not saved. */
+    /** Describes a run that only corrected the topic filter. */
+    public static String of(Outcome.CorrectedFilter result, TrainingOutput files, Path from, boolean toFile)
+            throws IOException {
+        Corpus corpus = result.corpus();
+        return "data      " + from + ": "
+                + NumberFormats.count(corpus.articles().size(), "article") + "; labels "
+                + String.join(", ", corpus.labels()) + "\n"
+                + fineTuning(result.model())
+                + written(result.model(), result.warnings(), files, toFile)
+                + (toFile ? nextCommand("clean", files.model()) : "");
+    }
+
+    /** Describes a fine-tuning run whose model is not saved. */
     public static String unsaved(Outcome.FineTuning result, Path from) {
         CandidateTable table = new CandidateTable(
                 result.selection(),
@@ -67,9 +80,9 @@ public final class TrainingText {
 
     /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
     public static String fineTuning(Model model) {
-        String topic = model.manifest().get(FineTuner.TOPIC);
+        List<String> topic = TopicSetting.describe(model);
         int leftOut = Integer.parseInt(model.manifest().getOrDefault(FineTuner.LEFT_OUT, "0"));
-        return (topic == null ? "" : "topic     " + topic + "\n")
+        return (topic.isEmpty() ? "" : "topic     " + String.join("\n          ", topic) + "\n")
                 + (leftOut == 0
                         ? ""
                         : "left out  " + NumberFormats.count(leftOut, "spam paragraph")
@@ -124,10 +137,15 @@ public final class TrainingText {
     }
 
     private static String written(Outcome.SingleLabel result, TrainingOutput files, boolean toFile) throws IOException {
-        StringBuilder text = new StringBuilder(TrainingMethodText.of(result.model()));
-        result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
+        return written(result.model(), result.warnings(), files, toFile);
+    }
+
+    private static String written(Model model, List<String> warnings, TrainingOutput files, boolean toFile)
+            throws IOException {
+        StringBuilder text = new StringBuilder(TrainingMethodText.of(model));
+        warnings.forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? files.model() : "standard output") + " ("
-                + size(result.model()) + ", " + Files.size(files.model())
+                + size(model) + ", " + Files.size(files.model())
                 + " bytes)\n");
         if (toFile) {
             text.append("          " + near(files.manifest()) + "\n");

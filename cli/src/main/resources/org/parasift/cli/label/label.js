@@ -4,12 +4,12 @@
 const KINDS = ['teaser', 'blurb', 'repeat', 'byline', 'promo', 'furniture', 'off-topic'];
 const NOTICES = {
   blind: 'Test set: drop boilerplate and off-topic articles yourself. Enter keeps the other paragraphs.',
-  offTopic: 'The topic filter drops this article. If it is relevant, choose “Keep story”, which drops only its boilerplate.',
+  offTopic: 'The topic filter drops this article. If it is relevant, choose “Relevant”, which keeps its story and corrects the filter.',
   unsupported: 'The model cannot find or learn boilerplate in this text.',
 };
 const KEY = 'parasift-key';
 // The requests that change the label file.
-const CHANGES = ['label', 'label-all', 'finish', 'undo'];
+const CHANGES = ['label', 'label-all', 'off-topic', 'finish', 'undo'];
 // An article cannot be accepted in its first milliseconds on the screen, when the user has not seen it.
 const GLANCE = 400;
 const by = id => document.getElementById(id);
@@ -131,7 +131,8 @@ async function show(next, at = 0) {
   by('title').hidden = !article.title;
   by('notice').textContent = NOTICES[Object.keys(NOTICES).find(state => article[state])] || '';
   by('notice').hidden = !by('notice').textContent;
-  by('keep-all').firstChild.data = article.offTopic ? 'Keep story ' : 'Keep all ';
+  by('keep-all').hidden = Boolean(article.offTopic);
+  drawTopic();
   article.paragraphs.forEach((paragraph, i) => {
     const row = make('div', 'paragraph');
     row.id = 'p' + i;
@@ -184,6 +185,13 @@ function draw(i) {
   }
 }
 
+// Shows what the labels say about the whole article.
+function drawTopic() {
+  const given = paragraph => paragraph.label !== '' && paragraph.sure;
+  by('relevant').ariaPressed = article.paragraphs.some(paragraph => given(paragraph) && paragraph.label === 'on-topic');
+  by('off-topic').ariaPressed = article.paragraphs.every(paragraph => given(paragraph) && paragraph.kind === 'off-topic');
+}
+
 function selection() {
   return [Math.min(anchor, chosen), Math.max(anchor, chosen)];
 }
@@ -204,6 +212,7 @@ function choose(i, scroll = true, extend = false) {
 function take(answer) {
   answer.paragraphs.forEach((given, i) => Object.assign(article.paragraphs[i], given));
   answer.paragraphs.forEach((_, i) => draw(i));
+  drawTopic();
   state(answer.state);
 }
 
@@ -217,11 +226,22 @@ async function label(name, kind = '', sure = true, [first, end] = selection()) {
   choose(end + 1);
 }
 
-async function labelAll(name) {
+async function labelArticle(question, what, result) {
   if (!article) return;
-  const story = article.offTopic && name !== 'spam' ? article.paragraphs.map(paragraph => paragraph.own.proposed) : undefined;
-  take(await ask('label-all', { article: article.article, paragraph: chosen, label: name, story }));
-  say((story ? 'Story ' : 'Whole article ') + (name === 'spam' ? 'dropped' : 'kept') + '. Press Enter for the next one, or Z to undo.');
+  take(await ask(question, { article: article.article, paragraph: chosen, ...what }));
+  say(result + '. Press Enter for the next one, or Z to undo.');
+}
+
+function labelAll(name) {
+  return labelArticle('label-all', { label: name }, 'Whole article ' + (name === 'spam' ? 'dropped' : 'kept'));
+}
+
+async function keepStory() {
+  if (!article) return;
+  const suggested = article.paragraphs.map(paragraph => (paragraph.own || paragraph).proposed);
+  // An article without a kept paragraph would count as off-topic.
+  const story = suggested.includes('on-topic') ? suggested : suggested.map(() => 'on-topic');
+  await labelArticle('label-all', { label: 'on-topic', story }, 'Relevant: story kept');
 }
 
 async function finish() {
@@ -269,7 +289,9 @@ const ACTIONS = {
   k: () => inTurn(() => label('on-topic')),
   d: () => inTurn(() => label('spam')),
   e: () => inTurn(() => article && label('spam', '', true, [selection()[0], article.paragraphs.length - 1])),
-  a: () => inTurn(() => labelAll('on-topic')),
+  r: () => inTurn(keepStory),
+  o: () => inTurn(() => labelArticle('off-topic', {}, 'Off-topic: whole article dropped')),
+  a: () => inTurn(() => article?.offTopic ? keepStory() : labelAll('on-topic')),
   x: () => inTurn(() => labelAll('spam')),
   u: () => inTurn(() => article && label(shown(article.paragraphs[chosen]), '', false)),
   z: () => inTurn(undo),
@@ -339,6 +361,7 @@ function state(now) {
     by('sentence').textContent = 'Scores appear after you label four distinct articles that the model was not trained on.';
   }
   plot();
+  describeTopic(now);
   by('settled').hidden = !now.settled;
   by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the prediction for '
     + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels are unlikely to help.';
@@ -351,6 +374,16 @@ function state(now) {
   if (now.working) waiting = setTimeout(() => ask('state').then(state, failed), 700);
 }
 
+function describeTopic(now) {
+  const sentence = line => line.replace(/^filter/, 'topic filter').replace(/^./, first => first.toUpperCase()).replace(/\.?$/, '.');
+  const lines = now.topic.filter(line => line !== 'no filter').map(sentence);
+  by('topic').replaceChildren(...lines.map(line => make('p', '', line)));
+  by('filter-off').hidden = !now.filterOff;
+  // A screen reader would repeat the notice whenever it is set.
+  const notice = now.filterOff ? lines[0] : '';
+  if (by('filter-off').textContent !== notice) by('filter-off').textContent = notice;
+}
+
 // Rebuilds the list only when it changes, because replacing a button loses its focus.
 function listLabelled(labelled) {
   const now = JSON.stringify(labelled);
@@ -360,6 +393,7 @@ function listLabelled(labelled) {
     const item = make('li');
     const button = make('button');
     if (!one.done) button.append(make('strong', '', 'unfinished'), ' · ');
+    if (one.offTopic) button.append(make('strong', '', 'off-topic'), ' · ');
     if (one.unsure) button.append(make('strong', '', one.unsure + ' unsure'), ' · ');
     const name = one.title || one.first;
     button.append(name.length > 80 ? name.slice(0, 80) + '…' : name);
@@ -449,7 +483,6 @@ async function tryIt(anyway = false) {
       table.append(head, body);
       parts.push(table, make('p', '', tried.state.figure.sentence.replace(/^./, first => first.toUpperCase())));
     }
-    if (tried.topic.startsWith('filter') && !tried.topic.startsWith('filter kept')) parts.push(make('p', '', 'Topic ' + tried.topic + '.'));
     if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of the story, such as an appended article.'));
     tried.missed.forEach(group => parts.push(make('p', '', 'The model does not follow ' + group)));
     if (!tried.model) {

@@ -198,8 +198,9 @@ class LabelPageTest {
 
             browser.value("document.body.dispatchEvent("
                     + "new KeyboardEvent('keydown', { key: 'Enter', repeat: true, bubbles: true }))");
-            browser.value("document.querySelector('.keep').focus()");
-            browser.value("document.querySelector('.keep').dispatchEvent(new MouseEvent('click', { detail: 1 }))");
+            browser.value("document.querySelector('.actions .keep').focus()");
+            browser.value(
+                    "document.querySelector('.actions .keep').dispatchEvent(new MouseEvent('click', { detail: 1 }))");
             browser.await("document.querySelector('#p2').dataset.label === 'on-topic'");
             assertThat(browser.value("document.activeElement.id")).isEqualTo("article");
             assertThat(rows(labels)).as("a held key ends no article").contains("1,,,");
@@ -324,8 +325,8 @@ class LabelPageTest {
                 Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
             browser.await("document.querySelectorAll('.paragraph').length === 3");
             assertThat(browser.value(suggested)).isEqualTo("spam,spam,spam");
-            assertThat(browser.value("document.getElementById('keep-all').textContent"))
-                    .startsWith("Keep story");
+            assertThat(browser.value("document.getElementById('notice').textContent"))
+                    .contains("“Relevant”");
             browser.press("k");
             browser.await("document.querySelector('#p0').classList.contains('given')");
             assertThat(browser.value(suggested)).isEqualTo("on-topic,on-topic,spam");
@@ -336,6 +337,28 @@ class LabelPageTest {
             assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,spam,,yes");
             assertThat(browser.complaints()).isEmpty();
         }
+    }
+
+    @Test
+    void aWholeArticleIsMarkedOffTopicOrRelevantAndStaysSoAfterARestart() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        try (Served served = Served.start(labels, List.of(FOOTBALL));
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await(Served.ACCEPTS);
+            browser.press("o");
+            browser.press("r");
+            browser.await("document.getElementById('topic').textContent.includes('filter corrected for 1 of 1')");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,spam,,yes");
+            assertThat(browser.value("document.getElementById('filter-off').hidden"))
+                    .isEqualTo("true");
+            browser.press("o");
+            browser.await("document.getElementById('off-topic').ariaPressed === 'true'");
+            assertThat(rows(labels))
+                    .containsExactly("0,spam,off-topic,yes", "1,spam,off-topic,yes", "2,spam,off-topic,yes");
+            assertThat(browser.complaints()).isEmpty();
+        }
+        assertThat(new Labelling(LabelFile.open(labels), List.of()).isOffTopic(0))
+                .isTrue();
     }
 
     @Test

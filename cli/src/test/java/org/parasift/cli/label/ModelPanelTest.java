@@ -25,21 +25,25 @@ class ModelPanelTest {
     @TempDir
     Path folder;
 
-    /** The user accepts the topic filter's decision on five articles, and keeps the stories of two. */
+    /** The user marks eight articles as off-topic, and seven on other topics as relevant, which turns the filter off. */
     @Test
     void theOriginalModelHasTheScoresOfEvaluateAndAWorseOneIsNotSaved() throws IOException, InterruptedException {
         Path labels = folder.resolve("labels.csv");
-        try (Served served = Served.start(labels, Stories.offTopic());
+        try (Served served = Served.start(labels, Stories.offTopicAndRecipes());
                 Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
-            for (int done = 1; done <= 7; done++) {
+            for (int done = 1; done <= 15; done++) {
                 browser.await(Served.ACCEPTS);
-                if (done > 5) {
-                    browser.press("a");
-                }
+                browser.press(
+                        browser.value("document.getElementById('place').textContent")
+                                        .contains("recipe")
+                                ? "o"
+                                : "r");
                 browser.press("Enter");
                 browser.await("document.getElementById('done').textContent === '" + done + "'");
             }
             saveModel(browser);
+            assertThat(browser.value("document.getElementById('filter-off').textContent"))
+                    .startsWith("Topic filter turned off, because");
 
             String json = Run.in(folder, "", "evaluate", labels, "--json", "-").out();
             JsonNode evaluated = new ObjectMapper().readTree(json).path("decisions");

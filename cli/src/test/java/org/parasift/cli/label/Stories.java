@@ -2,6 +2,7 @@ package org.parasift.cli.label;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.text.Article;
 
 /** Distinct articles for the tests of the labelling page. */
@@ -41,6 +42,23 @@ public final class Stories {
     /** Returns seven articles that the topic filter drops. The last paragraph of each is boilerplate. */
     public static List<Article> offTopic() {
         return articles("pastime-", PASTIMES);
+    }
+
+    /** Returns eight more such articles, which resemble each other. */
+    private static List<Article> recipes() {
+        return articles(
+                "recipe-",
+                Stream.of("carrots", "leeks", "parsnips", "potatoes", "apples", "pears", "mushrooms", "onions")
+                        .map(food -> "Peel the " + food
+                                + ", fry them in butter with a little garlic, and season them with salt and pepper.\n"
+                                + "Bake the " + food
+                                + " in the oven for twenty minutes, and serve the dish with cream and cheese.")
+                        .toList());
+    }
+
+    /** Returns the articles of {@link #offTopic} and {@link #recipes}. */
+    public static List<Article> offTopicAndRecipes() {
+        return Stream.concat(offTopic().stream(), recipes().stream()).toList();
     }
 
     private static List<Article> articles(String prefix, List<String> stories) {

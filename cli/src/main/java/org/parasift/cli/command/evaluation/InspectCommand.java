@@ -17,6 +17,7 @@ import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -27,6 +28,7 @@ import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.train.internal.tuning.TopicSetting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -146,6 +148,15 @@ public final class InspectCommand extends BaseCommand {
                         + NumberFormats.score(topic.threshold()) + ", review below "
                         + NumberFormats.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
+        List<TopicCorrection.Example> labelled = TopicSetting.correction(model).examples();
+        if (!labelled.isEmpty()) {
+            long relevant = labelled.stream()
+                    .filter(TopicCorrection.Example::isRelevant)
+                    .count();
+            text.append("             corrected by " + NumberFormats.count(labelled.size(), "labelled article") + ": "
+                    + NumberFormats.grouped(relevant) + " relevant, "
+                    + NumberFormats.grouped(labelled.size() - relevant) + " off-topic\n");
+        }
         text.append(
                 model.removesUnrelated()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"

@@ -31,6 +31,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.wording.ReadLog;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,11 +82,11 @@ public final class DataOptions extends ReadingOptions {
         return readForModel(console, data, Map.of());
     }
 
-    /** Reads data that has at least two labels, and one per row. May change the {@linkplain #columns() columns}. */
+    /** Reads data that can be trained on, with one label per row. May change the {@linkplain #columns() columns}. */
     public Corpus readForTraining(Console console, Path data) throws IOException {
         Optional<LabelledInput> input = input(console, data, false);
         if (input.isEmpty()) {
-            return CorpusChecks.trainable(read(console, data));
+            return ArticleLabels.orTrainable(read(console, data));
         }
         Corpus corpus =
                 input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
@@ -96,7 +97,7 @@ public final class DataOptions extends ReadingOptions {
 
     private static Corpus trainable(Console console, Corpus corpus) {
         try {
-            return CorpusChecks.trainable(corpus);
+            return ArticleLabels.orTrainable(corpus);
         } catch (InputException e) {
             ReadLog.of(corpus.warnings()).lines().forEach(console::complain); // skipped rows may be the cause
             throw e;

@@ -47,6 +47,8 @@ import picocli.CommandLine.Parameters;
                 "For articles or single paragraphs labelled on-topic and spam, or with any two labels and --drop-label,"
                         + " fine-tunes the built-in model, and compares it with a model from scratch by cross-validation."
                         + " It writes nothing if the result is clearly worse than the starting model."
+                        + " Articles whose paragraphs are all spam, or with -m whole articles labelled on-topic and off-topic,"
+                        + " correct the topic filter."
                         + " Other labels are trained from scratch,"
                         + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
         footer = """
@@ -58,7 +60,8 @@ import picocli.CommandLine.Parameters;
                   parasift train articles.csv -o articles.psm --report articles.html
                   parasift train paragraphs.csv --drop-label junk -o cleaner.psm
                   parasift train corrections.csv -m articles.psm -o corrected.psm
-                  parasift train tags.csv --multi-label -o tags.psm""")
+                  parasift train topics-of-articles.csv -m built-in -o filter.psm
+              parasift train tags.csv --multi-label -o tags.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS =
@@ -278,6 +281,13 @@ public final class TrainCommand extends BaseCommand {
             multiLabel.print(console, run, files, encoder, reading, toFile);
         } else if (outcome instanceof Outcome.Tribuo run) {
             TribuoTraining.print(console, run, files, from);
+        } else if (outcome instanceof Outcome.CorrectedFilter run) {
+            String summary = TrainingText.of(run, files, from, toFile);
+            console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
+            if (report.isWanted()) {
+                console.complain(
+                        "no report was written, because only the topic filter was corrected; use clean --report");
+            }
         } else if (outcome instanceof Outcome.SingleLabel run) {
             finish(new SavedModel(run, files, from, toFile), reading, findings);
             if (data == null && toFile) {

@@ -100,28 +100,48 @@ class AdaptTest {
         assertThat(Run.in(root, "", "inspect", adapted).out()).contains("adapted.labelled = 18");
     }
 
-    /** Two of seven articles on other topics are labelled as story, which disables the topic filter. */
-    @Test
-    void theOriginalModelIsScoredWithItsTopicFilter() throws IOException {
+    /** Labels the story of the first few of 15 articles on other topics, and the rest as spam. */
+    private Path pastimes(int relevant) throws IOException {
         StringBuilder rows = new StringBuilder("article,paragraph,label,text\n");
-        List<Article> articles = Stories.offTopic();
+        List<Article> articles = Stories.offTopicAndRecipes();
         for (int a = 0; a < articles.size(); a++) {
             for (int p = 0; p < 3; p++) {
                 rows.append(Csv.line(
                         a,
                         p,
-                        a < 2 && p < 2 ? "on-topic" : "spam",
+                        a < relevant && p < 2 ? "on-topic" : "spam",
                         articles.get(a).text(p)));
             }
         }
-        Path labels = Files.writeString(root.resolve("labels.csv"), rows);
+        return Files.writeString(root.resolve("labels.csv"), rows);
+    }
+
+    @Test
+    void relevantArticlesCorrectTheTopicFilter() throws IOException {
+        Path adapted = root.resolve("site.psm");
+        Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), pastimes(1), "-o", adapted);
+        assertThat(run.succeeded().out())
+                .contains("filter corrected for 1 of 15", "relevant articles lost in cross-validation: 1 of 1 before");
+        String football = Stories.offTopic().get(0).text();
+        assertThat(Run.in(root, football, "clean", "-", "-m", adapted).out()).contains("The striker");
+        assertThat(Run.in(root, football, "explain", "-", "-m", adapted).out()).contains("your label on this article");
+        assertThat(Run.in(root, "", "inspect", adapted).out())
+                .contains("corrected by 15 labelled articles: 1 relevant, 14 off-topic");
+    }
+
+    @Test
+    void theOriginalModelIsScoredWithItsTopicFilter() throws IOException {
+        Path labels = pastimes(7);
         String json = Run.in(root, "", "evaluate", labels, "--json", "-").out();
         double f1 = new ObjectMapper().readTree(json).at("/decisions/f1").asDouble();
 
         Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), labels, "-o", root.resolve("site.psm"));
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(run.out())
-                .contains("nothing: the model has a lower spam F1", String.format(Locale.ROOT, "instead of %.3f", f1));
+                .contains(
+                        "filter turned off, because",
+                        "nothing: the model has a lower spam F1",
+                        String.format(Locale.ROOT, "instead of %.3f", f1));
         assertThat(root.resolve("site.psm")).doesNotExist();
     }
 

@@ -82,7 +82,8 @@ public final class SiteAdapter {
 
     /**
      * Cross-validates the adaptation. Articles that trained the original model are used for training in every fold and are
-     * never scored. The original model is scored as it is, and the folds get the topic filter that all labels select.
+     * never scored. The original model is scored as it is, and all labels decide whether the folds have a topic
+     * filter. An objection concerns only the paragraphs, because the correction of the filter has counts of its own.
      *
      * @param adapted the result of {@link #adapted} for the same labels
      * @param labelled articles with the model's labels
@@ -99,22 +100,33 @@ public final class SiteAdapter {
                 .toList();
         FineTuner tuner = tuner(seed);
         List<Prediction> old = new ArrayList<>();
+        List<Prediction> alike = new ArrayList<>();
         List<Prediction> fresh = new ArrayList<>();
-        for (FoldPair fold : CrossValidator.DEFAULT.map(split.folds(), index -> {
+        for (FoldResult fold : CrossValidator.DEFAULT.map(split.folds(), index -> {
             List<Example> train = new ArrayList<>(taught);
             train.addAll(split.train(index));
             Model ofFold = TopicSetting.ofFold(recurringLines.addTo(tuner.fit(train), train), adapted);
             List<Example> test = split.test(index);
-            return new FoldPair(decisions(model, test), decisions(ofFold, test));
+            return new FoldResult(
+                    decisions(model, test),
+                    decisions(TopicSetting.correctedLike(ofFold, model), test),
+                    decisions(ofFold, test));
         })) {
             old.addAll(fold.before());
+            alike.addAll(fold.alike());
             fresh.addAll(fold.after());
         }
-        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed);
-        return Optional.of(new AdaptationEffect(fresh, comparison, StoryLoss.of(old, fresh)));
+        AdaptationEffect effect = compare(old, fresh, labelled, seed);
+        return Optional.of(alike.equals(old) ? effect : effect.withObjectionOf(compare(alike, fresh, labelled, seed)));
     }
 
-    private record FoldPair(List<Prediction> before, List<Prediction> after) {}
+    /** The predictions of the original model, of that with the fold's topic correction, and of the fold's model. */
+    private record FoldResult(List<Prediction> before, List<Prediction> alike, List<Prediction> after) {}
+
+    private AdaptationEffect compare(List<Prediction> old, List<Prediction> fresh, Corpus labelled, long seed) {
+        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed);
+        return AdaptationEffect.of(fresh, comparison, StoryLoss.of(old, fresh));
+    }
 
     private static List<Prediction> decisions(Model of, List<Example> rows) {
         return Predictions.decisions(ParagraphClassifier.of(of), of.labels(), rows);

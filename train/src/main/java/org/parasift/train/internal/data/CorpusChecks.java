@@ -30,7 +30,9 @@ public final class CorpusChecks {
                     : "see --label-column";
             String advice = labels.equals(List.of("spam")) && !corpus.standalone()
                     ? "also label the story paragraphs, as on-topic"
-                    : otherwise;
+                    : ArticleLabels.nameTopics(corpus) && corpus.standalone()
+                            ? otherwise + ", or " + ArticleLabels.ADVICE
+                            : otherwise;
             throw invalid(
                     corpus,
                     labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),

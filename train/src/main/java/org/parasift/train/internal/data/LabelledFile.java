@@ -37,12 +37,12 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
         notes = List.copyOf(notes);
     }
 
-    /** Reads data that has at least two labels, and one per row. */
+    /** Reads data that can be trained on, with one label per row. */
     public static LabelledFile<Corpus> read(Path data) throws IOException {
         LabelledFile<Corpus> read = isFile(data)
-                ? readFile(data, (in, name, options) -> CorpusChecks.trainable(CorpusReader.read(in, name, options)))
+                ? readFile(data, (in, name, options) -> ArticleLabels.orTrainable(CorpusReader.read(in, name, options)))
                 : new LabelledFile<>(
-                        CorpusChecks.trainable(CorpusReader.read(data, DEFAULTS)), CsvColumns.USUAL, List.of());
+                        ArticleLabels.orTrainable(CorpusReader.read(data, DEFAULTS)), CsvColumns.USUAL, List.of());
         return read.withNotesOn(read.corpus);
     }
 

@@ -13,11 +13,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.parasift.classify.Basis;
-import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -34,23 +31,17 @@ final class BaseInputs {
     private static final int NAMED = 200;
 
     private final Model base;
-    private final ArticleClassifier classifier;
     private final ArticleClassifier anyTopic;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
 
     private record Source(Article article, String site, Example.Metadata metadata) {}
 
-    /**
-     * The base model's inputs by paragraph, omitting unsupported languages, whether its topic filter drops the
-     * article, and the paragraphs that it then drops.
-     */
-    record Extracted(
-            Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped, boolean isEnglish) {}
+    /** The base model's inputs by paragraph, omitting unsupported languages. */
+    record Extracted(Map<Integer, TrainingRow.Input> inputs) {}
 
     BaseInputs(Model base) {
         this.base = base;
         Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
-        this.classifier = ArticleClassifier.of(withoutTemplates);
         this.anyTopic = ArticleClassifier.of(withoutTemplates.anySubject());
     }
 
@@ -73,17 +64,7 @@ final class BaseInputs {
             }
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
-        List<Verdict> verdicts =
-                base.judgesSubject() ? classifier.score(first.input()).verdicts() : List.of();
-        List<Verdict> dropped = verdicts.stream()
-                .filter(verdict -> verdict.decision() == Decision.DROP)
-                .toList();
-        return new Extracted(
-                inputs,
-                dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
-                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()),
-                !base.judgesSubject()
-                        || classifier.score(first.article()).language().equals("en"));
+        return new Extracted(inputs);
     }
 
     /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -29,8 +28,8 @@ import org.parasift.train.internal.tuning.TopicSetting;
 /**
  * Fine-tunes a news model on labelled articles. The network and the calibration stay as they are. A logistic regression
  * learns a {@linkplain org.parasift.classify.internal.model.FineTuning correction} of the spam score, and a second one
- * teaches the remaining labels to the pass for unrelated paragraphs. The topic filter follows the labels: an article whose
- * paragraphs are all labelled spam is off-topic. The drop threshold is selected to keep as much of the labelled story as the
+ * teaches the remaining labels to the pass for unrelated paragraphs. {@link TopicFit} makes the topic filter
+ * follow the labels. The drop threshold is selected to keep as much of the labelled story as the
  * base model does. A fine-tuned network classifies web pages with the built-in markup model, and corrects it.
  *
  * <p>Single texts are arranged as articles for these steps. They also train a regression that scores texts without an article.
@@ -65,6 +64,8 @@ public final class FineTuner {
 
     private final CleaningLabels labels;
     private final BaseInputs inputs;
+    private final TopicLabels topicLabels;
+    private final TopicFit topicFit;
     private final Sketches known;
     private final WordPenalty penalty;
     private final long seed;
@@ -83,6 +84,8 @@ public final class FineTuner {
         this.labels = CleaningLabels.of(start);
         this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
         this.inputs = new BaseInputs(base);
+        this.topicLabels = new TopicLabels(base);
+        this.topicFit = new TopicFit(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
         this.penalty = new WordPenalty(base.pipeline().extractor());
         this.seed = seed;
@@ -107,7 +110,24 @@ public final class FineTuner {
     /** Fits a model for storage, and reports each row that {@link #LEFT_OUT} counts. */
     public Model fit(Corpus corpus, Consumer<Example> leftOut) {
         List<Example> rows = standard(corpus.counted());
-        Model model = corpus.standalone() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), leftOut);
+        Model model =
+                corpus.standalone() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), true, leftOut);
+        return stored(ModelImpl.of(model).withNames(inputs.names(model, sample(rows))), corpus);
+    }
+
+    /**
+     * Corrects only the topic filter, for storage. Each standalone text is a whole article. The labels {@code spam} and
+     * {@code off-topic} mark off-topic articles, and any other a relevant one.
+     */
+    public Model fitTopic(Corpus corpus) {
+        List<List<Example>> articles = shuffled(corpus.counted()).stream()
+                .map(rows -> corpus.standalone() ? WholeArticles.paragraphs(rows.get(0)) : rows)
+                .map(rows -> rows.stream().map(TopicLabels::standard).toList())
+                .toList();
+        return stored(forPages(start(topicFit.of(topicLabels.of(articles), true), 0), List.of()), corpus);
+    }
+
+    private Model stored(Model model, Corpus corpus) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
         // The prefixes keep the base model's files and articles apart from new ones with the same names.
@@ -123,10 +143,7 @@ public final class FineTuner {
         manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.standalone() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
-        return labels.named(ModelImpl.of(model)
-                .withManifest(manifest)
-                .withNames(inputs.names(model, sample(rows)))
-                .withGolden(Fitter.GOLDEN));
+        return labels.named(ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN));
     }
 
     /**
@@ -134,12 +151,12 @@ public final class FineTuner {
      * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
-        return labels.named(fit(standard(rows), OptionalDouble.empty(), leftOut -> {}));
+        return labels.named(fit(standard(rows), OptionalDouble.empty(), false, leftOut -> {}));
     }
 
     /** Fits a model for scoring in half the time, with a given drop threshold where it would otherwise select one. */
     public Model fit(List<Example> rows, double dropThreshold) {
-        return labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), leftOut -> {}));
+        return labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
     }
 
     /** Fits a model for scoring single texts, such as one fold of a cross-validation. The rows may be empty. */
@@ -160,10 +177,20 @@ public final class FineTuner {
         return labels.standard(rows);
     }
 
-    private Model fitTexts(List<Example> rows, boolean cleansArticles, Consumer<Example> leftOut) {
+    private Model fitTexts(List<Example> rows, boolean isForStorage, Consumer<Example> leftOut) {
         List<Example> texts = sample(rows).stream().flatMap(List::stream).toList();
-        TopicFit topic = TopicFit.ofTexts(base, texts);
-        List<List<Example>> articles = TableArticles.of(texts, seed);
+        List<Example> teaching = texts;
+        TopicFit.Result topic;
+        if (base.judgesSubject() && WholeArticles.areMostOf(texts)) {
+            topic = topicFit.of(
+                    topicLabels.of(texts.stream().map(WholeArticles::paragraphs).toList()), isForStorage);
+            teaching = texts.stream()
+                    .filter(text -> !topicLabels.isOffTopic(WholeArticles.paragraphs(text)))
+                    .toList();
+        } else {
+            topic = topicFit.ofParagraphs(texts);
+        }
+        List<List<Example>> articles = TableArticles.of(teaching, seed);
         List<TrainingRow> paragraphs = trainingRows(
                 articles,
                 articles.parallelStream()
@@ -178,40 +205,28 @@ public final class FineTuner {
         CorrectionFit fit = new CorrectionFit(0, base.calibration(), penalty);
         Model tuned = corrected(
                 model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
-        if (cleansArticles) {
+        if (isForStorage) {
             tuned = forPages(
                     withUnrelatedPass(
                             tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE, leftOut),
                     articles);
-            tuned = ModelImpl.of(tuned).withTaughtSpam(texts(texts, true), texts(texts, false));
+            tuned = ModelImpl.of(tuned).withTaughtSpam(texts(teaching, true), texts(teaching, false));
         }
         return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
     }
 
-    private Model fit(List<Example> rows, OptionalDouble dropThreshold, Consumer<Example> leftOut) {
+    private Model fit(
+            List<Example> rows, OptionalDouble dropThreshold, boolean isForStorage, Consumer<Example> leftOut) {
         List<List<Example>> articles = sample(rows);
-        List<Extracted> extracted =
-                articles.parallelStream().map(inputs::extract).toList();
         Recurrence recurrence =
                 new Recurrence(articles.stream().flatMap(List::stream).toList());
-        List<TopicFit.Labelled> topics = new ArrayList<>();
-        List<List<Example>> teaching = new ArrayList<>();
-        for (int a = 0; a < articles.size(); a++) {
-            List<Example> own = articles.get(a);
-            Extracted article = extracted.get(a);
-            if (article.inputs().isEmpty()) {
-                continue;
-            }
-            Optional<TopicFit.Labelled> topic = topicOf(own, article);
-            topic.ifPresent(topics::add);
-            // The prose of an off-topic article must not teach that prose is boilerplate.
-            if (topic.filter(TopicFit.Labelled::onTopic).isPresent() || !base.judgesSubject() || isMinority(own)) {
-                teaching.add(own);
-            }
-        }
+        List<List<Example>> teaching = articles.parallelStream()
+                .filter(own -> topicLabels.teachParagraphs(own)
+                        && !inputs.extract(own).inputs().isEmpty())
+                .toList();
         List<TrainingRow> paragraphs =
                 trainingRows(teaching, teaching.stream().map(inputs::extract).toList(), recurrence);
-        Model model = start(TopicFit.of(base, topics), paragraphs.size());
+        Model model = start(topicFit.of(topicLabels.of(shuffled(rows)), isForStorage), paragraphs.size());
         if (paragraphs.isEmpty()) {
             return forPages(model, teaching);
         }
@@ -243,11 +258,11 @@ public final class FineTuner {
     }
 
     /** Returns the base model with its new topic filter and the first entries of its new manifest. */
-    private static Model start(TopicFit topic, int paragraphs) {
+    private static Model start(TopicFit.Result topic, int paragraphs) {
         SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
         // Only these entries and the model's options carry over.
         manifest.keySet().retainAll(List.of("subject", THRESHOLD));
-        manifest.put(TOPIC, topic.description());
+        manifest.putAll(topic.manifest());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs));
         return topic.model().withManifest(manifest);
     }
@@ -275,21 +290,6 @@ public final class FineTuner {
 
     private static boolean hasNetwork(Model model) {
         return ModelImpl.of(model).network().isPresent();
-    }
-
-    /** Returns what the labels of an article say about its topic, if anything. */
-    private static Optional<TopicFit.Labelled> topicOf(List<Example> rows, Extracted extracted) {
-        Article article = rows.get(0).article();
-        List<Example> kept =
-                rows.stream().filter(row -> !TrainingRow.isSpam(row)).toList();
-        // Keeping a paragraph that the filter spares, such as one in another language, does not contradict it.
-        boolean onTopic = kept.stream()
-                .anyMatch(row -> !extracted.rejected() || extracted.dropped().contains(row.paragraph()));
-        // If only the spam is labelled, the other paragraphs may be a story, so the topic is unknown.
-        boolean offTopic = kept.isEmpty() && rows.size() == article.paragraphs().size();
-        return onTopic || offTopic
-                ? Optional.of(new TopicFit.Labelled(article, onTopic, extracted.rejected(), extracted.isEnglish()))
-                : Optional.empty();
     }
 
     /** Adds the correction and its drop threshold to a model. */
@@ -341,12 +341,6 @@ public final class FineTuner {
                         .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
     }
 
-    /** Returns whether rows make up less than half of their article, so that the rest can be its story. */
-    private static boolean isMinority(List<Example> rows) {
-        return 2 * rows.stream().mapToLong(row -> row.text().length()).sum()
-                < rows.get(0).article().text().length();
-    }
-
     /** Returns whether at least half of the articles are in a language that the base model supports. */
     public boolean supportsLanguage(List<Example> rows) {
         List<List<Example>> articles = sample(rows);
@@ -356,15 +350,21 @@ public final class FineTuner {
         return 2 * supported >= articles.size();
     }
 
-    /** Groups rows by article, in a seeded order that does not depend on the other articles, up to the limit. */
+    /** Groups rows by article, in a seeded order that does not depend on the other articles. */
+    private List<List<Example>> shuffled(List<Example> rows) {
+        return Example.byArticle(rows).entrySet().stream()
+                .sorted(Comparator.comparingLong(article ->
+                        new SplittableRandom(31 * seed + article.getKey().hashCode()).nextLong()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Returns the {@link #shuffled} articles, up to the limit. */
     private List<List<Example>> sample(List<Example> rows) {
-        List<Map.Entry<String, List<Example>>> all =
-                new ArrayList<>(Example.byArticle(rows).entrySet());
-        all.sort(Comparator.comparingLong(
-                article -> new SplittableRandom(31 * seed + article.getKey().hashCode()).nextLong()));
+        List<List<Example>> all = shuffled(rows);
         List<List<Example>> sample = new ArrayList<>();
         for (int a = 0, room = MOST_PARAGRAPHS; a < all.size() && room > 0; a++) {
-            List<Example> own = all.get(a).getValue();
+            List<Example> own = all.get(a);
             sample.add(own.subList(0, Math.min(room, own.size())));
             room -= own.size();
         }

@@ -1,11 +1,11 @@
 package org.parasift.train.internal.finetune;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
@@ -13,159 +13,154 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.features.internal.page.AnalyzedPage;
-import org.parasift.features.internal.sparse.FeatureBuffer;
-import org.parasift.features.internal.sparse.IdfTable;
-import org.parasift.features.internal.topic.ArticleWords;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
-import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.internal.eval.CrossValidator;
+import org.parasift.train.internal.finetune.TopicLabels.Labelled;
+import org.parasift.train.internal.text.Clusters;
+import org.parasift.train.internal.tuning.TopicCounts;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
- * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles,
- * replaced if a topic model trained on them finds clearly more off-topic articles in cross-validation, and otherwise
- * disabled. The result is the base model with the chosen filter, and a description of the choice and its reason.
+ * Makes a model's topic filter agree with labelled articles. The filter is corrected, or turned off if most of the relevant
+ * articles are clearly on other topics. Thread-safe.
  */
-record TopicFit(Model model, String description) {
-    /** The fraction of on-topic articles that a filter may drop, to allow for borderline articles. */
-    private static final double TOLERATED = 0.02;
+final class TopicFit {
+    /** Fewer relevant articles or texts on other topics never turn the filter off. */
+    private static final int MIN_TO_TURN_OFF = 5;
 
-    /** The same for a filter that drops {@value #MIN_ARTICLES} off-topic articles for each on-topic one. */
-    private static final double TOLERATED_IF_USEFUL = 0.05;
+    private static final int FOLDS = 10;
 
-    /** The minimum number of on-topic articles, of off-topic articles, and of additional off-topic articles found. */
-    private static final int MIN_ARTICLES = 4;
+    private final ModelImpl base;
+    private final TopicCorrectionFit correction;
 
-    private static final int FOLDS = 4;
-    private static final double COST = 10;
-
-    /** The distance kept between the threshold and the least typical on-topic articles, as a factor of their probability. */
-    private static final double MARGIN = 0.9;
-
-    /** An article, whether any of its paragraphs is labelled on-topic, and whether the base model's filter drops it. */
-    record Labelled(Article article, boolean onTopic, boolean rejected, boolean isEnglish) {}
-
-    static TopicFit of(Model base, List<Labelled> articles) {
-        if (!base.judgesSubject() || articles.isEmpty()) {
-            return new TopicFit(base, base.judgesSubject() ? "filter kept" : "no filter");
+    /** The base model with its new filter, and the manifest entries that describe the change. */
+    record Result(Model model, Map<String, String> manifest) {
+        private Result(Model model, String description) {
+            this(model, Map.of(TopicSetting.KEY, description));
         }
-        long relevant = articles.stream().filter(Labelled::onTopic).count();
-        long lost = articles.stream().filter(a -> a.rejected() && a.onTopic()).count();
-        long rejected = articles.stream().filter(Labelled::rejected).count() - lost;
-        boolean accepted = lost <= TOLERATED * relevant
-                || (rejected >= MIN_ARTICLES * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * relevant));
-        long found = accepted ? rejected : 0;
-        List<Article> on = english(articles, true);
-        List<Article> off = english(articles, false);
-        // A new filter reads only English, so it must not replace one that serves the other articles.
-        boolean isMostlyEnglish = 2 * (on.size() + off.size()) > articles.size();
-        if (isMostlyEnglish && on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
-            Tokenizer tokenizer = ModelImpl.of(base).pipeline().extractor().tokenizer();
-            List<TopicModel> folds = IntStream.range(0, FOLDS)
-                    .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
-                    .toList();
-            double lowest = heldOut(on, folds)[(int) (TOLERATED * on.size())];
-            double threshold = Math.min(0.5, MARGIN * lowest);
-            long own = Arrays.stream(heldOut(off, folds))
-                    .filter(probability -> probability < threshold)
-                    .count();
-            if (own >= found + MIN_ARTICLES && 2 * own >= off.size()) {
-                return new TopicFit(
-                        ModelImpl.of(base)
-                                .withNewsTopic(fit(on, off, tokenizer)
-                                        .withThreshold(threshold)
-                                        .named("your topic")),
-                        TopicSetting.LEARNED + " from " + on.size() + " on-topic and " + off.size()
-                                + " off-topic articles"
-                                + (on.size() + off.size() < articles.size()
-                                        ? "; it checks only English articles"
-                                        : ""));
-            }
-        }
-        String drops = lost + " of " + relevant + " on-topic articles";
-        return accepted
-                ? new TopicFit(base, "filter kept; it drops " + drops)
-                : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
     }
 
-    /** Keeps or disables the filter for a table of single texts. Spam rows are no articles, so they teach no new filter. */
-    static TopicFit ofTexts(Model base, List<Example> texts) {
+    TopicFit(ModelImpl base) {
+        this.base = base;
+        this.correction = new TopicCorrectionFit(base);
+    }
+
+    /** Fits the filter. If {@code crossValidates}, the manifest also gets the {@link TopicCounts}. */
+    Result of(List<Labelled> articles, boolean crossValidates) {
+        if (!base.judgesSubject() || articles.isEmpty()) {
+            return new Result(base, base.judgesSubject() ? "filter kept" : "no filter");
+        }
+        TopicCorrection earlier = TopicSetting.correction(base);
+        List<TopicCorrection.Example> examples = correction.examples(articles);
+        int unchecked =
+                count(articles, one -> one.isRelevant() && one.evidence().isEmpty());
+        int relevant = count(examples, TopicCorrection.Example::isRelevant) + unchecked;
+        int onOtherTopics = count(examples, one -> one.isRelevant() && correction.isClearlyDropped(one.evidence()));
+        // A file of nothing but corrections has few of the user's relevant articles. If it mostly asks to drop more, it
+        // needs the filter.
+        int wronglyKept = count(
+                examples,
+                one -> !one.isRelevant() && correction.keeps(one.evidence().logit()));
+        boolean turnsOff = isMost(onOtherTopics, relevant) && onOtherTopics >= wronglyKept;
+        Result result = turnsOff
+                ? turnedOff(onOtherTopics + " of your " + relevant + " relevant articles")
+                : new Result(base.withTopicCorrection(correction.of(examples)), describe(articles, earlier));
+        if (!crossValidates) {
+            return result;
+        }
+        Map<String, String> manifest = new TreeMap<>(result.manifest);
+        counts(articles, earlier, turnsOff ? List.of() : droppedIfHeldOut(articles))
+                .addTo(manifest);
+        return new Result(result.model, manifest);
+    }
+
+    /** Keeps the filter or turns it off, for a table of paragraphs. They are no articles, so they cannot correct it. */
+    Result ofParagraphs(List<Example> texts) {
         if (!base.judgesSubject()) {
-            return new TopicFit(base, "no filter");
+            return new Result(base, "no filter");
         }
         ParagraphClassifier classifier = ParagraphClassifier.of(base);
-        List<Article> stories = TableArticles.stories(texts);
-        long lost = stories.parallelStream()
-                .filter(story -> classifier.classify(story).stream()
+        List<Article> groups = TableArticles.stories(texts);
+        int lost = groups.parallelStream()
+                .filter(group -> classifier.classify(group).stream()
                         .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT))
-                .count();
-        String drops = lost + " of " + stories.size() + (stories.size() == 1 ? " group" : " groups")
-                + " of your on-topic texts";
-        return lost <= TOLERATED_IF_USEFUL * stories.size()
-                ? new TopicFit(base, "filter kept; it drops " + drops)
-                : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
+                .mapToInt(group -> group.paragraphs().size())
+                .sum();
+        int all = count(texts, text -> !TrainingRow.isSpam(text));
+        String which = lost + " of your " + all + " on-topic texts, read in groups";
+        return isMost(lost, all) ? turnedOff(which + ",") : new Result(base, "filter kept; it drops " + which);
     }
 
-    private static List<Article> english(List<Labelled> articles, boolean onTopic) {
-        return articles.stream()
-                .filter(labelled -> labelled.isEnglish() && labelled.onTopic() == onTopic)
-                .map(Labelled::article)
-                .toList();
+    private static boolean isMost(int onOtherTopics, int relevant) {
+        return onOtherTopics >= MIN_TO_TURN_OFF && 2 * onOtherTopics > relevant;
     }
 
-    private static List<Article> without(List<Article> articles, int fold) {
+    private Result turnedOff(String which) {
+        String topic = base.topicModel().map(TopicModel::name).orElse("its topic");
+        return new Result(
+                base.anySubject(),
+                "filter turned off, because " + which + " are not about " + topic + "; the model keeps every topic");
+    }
+
+    private String describe(List<Labelled> articles, TopicCorrection earlier) {
+        int stay = count(articles, one -> !one.isRelevant() && one.evidence().isEmpty());
+        int wrong = count(articles, one -> keeps(earlier, one) != one.isRelevant()) - stay;
+        String all = NumberFormats.count(articles.size(), "labelled article");
+        return (wrong == 0
+                        ? "filter kept; it agrees with " + (articles.size() - stay) + " of " + all
+                        : "filter corrected for " + wrong + " of " + all)
+                + (stay == 0
+                        ? ""
+                        : "; it cannot drop " + NumberFormats.count(stay, "off-topic article")
+                                + " that it does not check (too short, or in another language)");
+    }
+
+    /** Cross-validates the correction. Near-duplicates share a fold. */
+    private List<Labelled> droppedIfHeldOut(List<Labelled> articles) {
+        int[] clusters = Clusters.discountingReplies(
+                articles.stream().map(Labelled::article).toList(), false);
+        List<Integer> distinct = IntStream.of(clusters).distinct().boxed().toList();
+        int[] folds = IntStream.of(clusters)
+                .map(cluster -> distinct.indexOf(cluster) % FOLDS)
+                .toArray();
+        List<Labelled> dropped = new ArrayList<>();
+        CrossValidator.DEFAULT
+                .map(Math.min(FOLDS, distinct.size()), fold -> {
+                    TopicCorrection fitted =
+                            correction.of(correction.examples(select(articles, i -> folds[i] != fold)));
+                    return select(articles, i -> folds[i] == fold && !keeps(fitted, articles.get(i)));
+                })
+                .forEach(dropped::addAll);
+        return dropped;
+    }
+
+    private TopicCounts counts(List<Labelled> articles, TopicCorrection earlier, List<Labelled> droppedAfter) {
+        int relevant = count(articles, Labelled::isRelevant);
+        int others = articles.size() - relevant;
+        return new TopicCounts(
+                relevant,
+                count(articles, one -> one.isRelevant() && !keeps(earlier, one)),
+                count(droppedAfter, Labelled::isRelevant),
+                others,
+                count(articles, one -> !one.isRelevant() && keeps(earlier, one)),
+                others - count(droppedAfter, one -> !one.isRelevant()));
+    }
+
+    private boolean keeps(TopicCorrection fitted, Labelled article) {
+        return article.evidence().map(fitted::logit).map(correction::keeps).orElse(true);
+    }
+
+    private static List<Labelled> select(List<Labelled> articles, IntPredicate byIndex) {
         return IntStream.range(0, articles.size())
-                .filter(i -> i % FOLDS != fold)
+                .filter(byIndex)
                 .mapToObj(articles::get)
                 .toList();
     }
 
-    /** Returns the out-of-fold probabilities of being on-topic, ascending. */
-    private static double[] heldOut(List<Article> articles, List<TopicModel> folds) {
-        return IntStream.range(0, articles.size())
-                .mapToDouble(i -> folds.get(i % FOLDS)
-                        .classify(articles.get(i), "")
-                        .probability()
-                        .orElseThrow())
-                .sorted()
-                .toArray();
-    }
-
-    private static TopicModel fit(List<Article> on, List<Article> off, Tokenizer tokenizer) {
-        List<Article> all = new ArrayList<>(on);
-        all.addAll(off);
-        AnalyzedPage page = new AnalyzedPage();
-        ArticleWords words = new ArticleWords();
-        Map<Long, Integer> frequencies = new TreeMap<>();
-        for (Article article : all) {
-            page.open(article, tokenizer);
-            FeatureBuffer counts = words.count(page, "");
-            for (int i = 0; i < counts.size(); i++) {
-                frequencies.merge(counts.key(i), 1, Integer::sum);
-            }
-        }
-        // A word from a single article says nothing about other articles.
-        frequencies.values().removeIf(frequency -> frequency < 2);
-        long[] keys = frequencies.keySet().stream().mapToLong(Long::longValue).toArray();
-        IdfTable idf = IdfTable.learned(
-                keys, frequencies.values().stream().mapToInt(Integer::intValue).toArray(), all.size());
-        LogisticRegression regression = new LogisticRegression();
-        for (int a = 0; a < all.size(); a++) {
-            page.open(all.get(a), tokenizer);
-            FeatureBuffer vector = words.weigh(page, "", idf);
-            // Tribuo refuses an example without features, so each has a spare one that is 0.
-            SortedMap<Integer, Double> features = new TreeMap<>(Map.of(keys.length, 0.0));
-            for (int i = 0; i < vector.size(); i++) {
-                int feature = Arrays.binarySearch(keys, vector.key(i));
-                if (feature >= 0) {
-                    features.put(feature, (double) vector.value(i));
-                }
-            }
-            regression.add(a < on.size(), features);
-        }
-        LogisticRegression.Fit fit = regression.fit(keys.length, COST, (float) on.size() / off.size());
-        return TopicModel.of(fit.bias(), keys, fit.weights(), idf, 0.5, 0.5);
+    private static <T> int count(List<T> items, Predicate<T> test) {
+        return (int) items.stream().filter(test).count();
     }
 }

@@ -7,7 +7,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.data.ArticleLabels;
 
 /**
  * The labelled data of a training run.
@@ -20,10 +20,10 @@ public record TrainingData(Corpus corpus, Optional<MultiLabelCorpus> multiLabel,
     /**
      * Describes data with one label per row.
      *
-     * @throws InputException if there is only one label, or a row has several
+     * @throws InputException if there is only one label that is not one of the {@link ArticleLabels}, or a row has several
      */
     public static TrainingData of(Corpus corpus, CsvColumns columns) {
-        return new TrainingData(CorpusChecks.trainable(corpus), Optional.empty(), columns);
+        return new TrainingData(ArticleLabels.orTrainable(corpus), Optional.empty(), columns);
     }
 
     /** Describes texts with any number of labels each. */

@@ -1,5 +1,6 @@
 package org.parasift.train.internal.result;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.parasift.train.internal.fit.TribuoFit;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.text.Sketches;
+import org.parasift.train.internal.tuning.TopicCounts;
 
 /** The result of a training run: a model, its held-out scores, and what it was compared with. Nothing is written until {@link #save}. */
 public sealed interface Outcome {
@@ -48,6 +50,20 @@ public sealed interface Outcome {
 
     /** Writes the model, and next to it its manifest and metrics, for those who can read the data. */
     TrainingOutput save(Path file, InputPermissions readers) throws IOException;
+
+    private static TrainingOutput saveWithManifest(
+            Model model, Corpus corpus, ObjectNode scores, Path file, InputPermissions readers) throws IOException {
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        if (manifest.containsKey("base")) {
+            // The sketches of the base model's thousands of articles stay in the model file.
+            manifest.put(TrainedOn.SKETCHES, Sketches.of(corpus.articles()).toString());
+        }
+        ObjectNode metrics = scores.deepCopy();
+        TopicCounts.of(manifest).ifPresent(counts -> counts.byName().forEach(metrics.putObject("topic")::put));
+        TrainingOutput files = TrainingOutput.of(file);
+        files.write(readers, out -> ModelFile.write(model, out), manifest, metrics);
+        return files;
+    }
 
     /** An outcome whose model gives each text or paragraph one label. */
     sealed interface SingleLabel extends Outcome {
@@ -83,15 +99,7 @@ public sealed interface Outcome {
 
         @Override
         default TrainingOutput save(Path file, InputPermissions readers) throws IOException {
-            SortedMap<String, String> manifest = new TreeMap<>(model().manifest());
-            if (manifest.containsKey("base")) {
-                // The sketches of the base model's thousands of articles stay in the model file.
-                manifest.put(
-                        TrainedOn.SKETCHES, Sketches.of(corpus().articles()).toString());
-            }
-            TrainingOutput files = TrainingOutput.of(file);
-            files.write(readers, out -> ModelFile.write(model(), out), manifest, metrics());
-            return files;
+            return saveWithManifest(model(), corpus(), metrics(), file, readers);
         }
     }
 
@@ -141,6 +149,29 @@ public sealed interface Outcome {
             implements SingleLabel {
         public FineTuning {
             leftOut = List.copyOf(leftOut);
+        }
+    }
+
+    /** The outcome of correcting only the topic filter. The model's manifest has its {@link TopicCounts}. */
+    record CorrectedFilter(Corpus corpus, Split split, Model model) implements Outcome {
+        @Override
+        public String reason() {
+            return "correcting the topic filter, because the labels are on whole articles";
+        }
+
+        @Override
+        public List<String> warnings() {
+            return List.of();
+        }
+
+        @Override
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
+            return saveWithManifest(
+                    model,
+                    corpus,
+                    TrainingOutput.withSplit(JsonNodeFactory.instance.objectNode(), split),
+                    file,
+                    readers);
         }
     }
 

@@ -19,6 +19,7 @@ import org.parasift.train.internal.result.ModelSelection.Candidate;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
+import org.parasift.train.internal.tuning.TopicCounts;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /** Selects between a fine-tuned model and one from scratch, by what they and the base model remove from held-out articles. */
@@ -92,7 +93,7 @@ final class ArticleComparison {
         candidates.add(new Candidate(
                 ModelSelection.FROM_SCRATCH, !isTuned, heldOut.ofScratch(), bySite.flatMap(HeldOut::ofScratch)));
         Map<String, Optional<Decisions>> bases = new LinkedHashMap<>(Map.of(baseName, ofBase));
-        if (tuned.base().model().judgesSubject() && !(isTuned && TopicSetting.keepsFilter(tuned.model()))) {
+        if (tuned.base().model().judgesSubject() && !(isTuned && tuned.model().judgesSubject())) {
             bases.put(tuned.base().name() + " --any-topic", ofBaseOnAnyTopic);
         }
         bases.forEach(
@@ -127,6 +128,9 @@ final class ArticleComparison {
             return Optional.of("training from scratch is " + (lead <= -VISIBLE ? "worse" : "no better") + " than the "
                     + tuned.base().name() + " model");
         }
+        if (needsFilter()) {
+            return Optional.of("a model from scratch has no topic filter to correct");
+        }
         if (scratchLosesStory()) {
             return Optional.of("training from scratch loses more story text");
         }
@@ -135,6 +139,15 @@ final class ArticleComparison {
         return isRisky
                 ? Optional.of("it follows your labels, and there are too few articles to train from scratch")
                 : Optional.empty();
+    }
+
+    /** Returns whether the user has corrected the filter before, or now asks it to drop articles. */
+    private boolean needsFilter() {
+        return tuned.model().judgesSubject()
+                && (!TopicSetting.correction(tuned.base().model()).isEmpty()
+                        || TopicCounts.of(tuned.model().manifest())
+                                .filter(counts -> counts.keptBefore() > 0)
+                                .isPresent());
     }
 
     /** The model from scratch has no topic filter, so it is compared with the base model without one. */

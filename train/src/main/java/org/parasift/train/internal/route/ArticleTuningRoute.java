@@ -83,8 +83,8 @@ final class ArticleTuningRoute implements Route {
             data.report(fold.model(), isTuned ? tuned.scorable(fold.predictions()) : fold.predictions(), progress);
         }
         Optional<String> objection = isTuned
-                ? objection(tuned, heldOut.tuned(), heldOut.tunedPolicy(), chosen.model())
-                : objection(tuned, heldOut.scratch(), DecisionPolicy.STANDARD, chosen.model());
+                ? objection(tuned, heldOut.tuned(), heldOut.tunedPolicy(), tunedFolds)
+                : objection(tuned, heldOut.scratch(), DecisionPolicy.STANDARD, scratchFolds);
         return new Outcome.FineTuning(
                 data.reason(),
                 data.corpus(),
@@ -102,9 +102,9 @@ final class ArticleTuningRoute implements Route {
                 objection);
     }
 
-    /** Checks the labels, and compares the chosen model's held-out predictions with the base model under the same topic setting. */
+    /** Checks the labels, and compares the chosen model's held-out predictions with the base model under each fold's topic filter. */
     private Optional<String> objection(
-            ArticleFit tuned, List<Prediction> ofChosen, DecisionPolicy policy, Model chosen) {
+            ArticleFit tuned, List<Prediction> ofChosen, DecisionPolicy policy, List<Fold> folds) {
         StartingModel base = tuned.base();
         List<String> labels = corpus.labels();
         Objections objections =
@@ -115,10 +115,18 @@ final class ArticleTuningRoute implements Route {
         if (reversed.isPresent() || tuned.knowsAllArticles()) {
             return reversed;
         }
-        List<Example> rows = ofChosen.stream().map(Prediction::example).toList();
+        List<Prediction> ofBase = new ArrayList<>();
+        for (Fold fold : folds) {
+            Model alike = fold.model()
+                    .map(own -> TopicSetting.like(own, base.model()))
+                    .orElseGet(base.model()::anySubject);
+            List<Example> rows = tuned.scorable(fold.predictions()).stream()
+                    .map(Prediction::example)
+                    .toList();
+            ofBase.addAll(Fold.decided(alike, labels, rows).predictions());
+        }
         return objections.worseOnArticles(new Change(
-                Fold.decided(TopicSetting.like(chosen, base.model()), labels, rows)
-                        .predictions(),
+                ofBase,
                 ofChosen.stream()
                         .map(row -> row.withDecidedLabel(labels, policy))
                         .toList()));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -21,6 +22,8 @@ import org.parasift.train.internal.tuning.CleaningLabels;
  * two labels, of which one is to be dropped                  fine-tuning
  * spam and either on-topic or geopolitics                    fine-tuning
  * the two labels of a starting model that the user names     fine-tuning
+ * on-topic and off-topic, or one, and a starting model       TopicRoute
+ * paragraphs that are all story, or whole articles of spam   TopicRoute
  * any other labels                                           ScratchRoute
  * </pre>
  *
@@ -52,6 +55,11 @@ public final class Routes {
                     forTuning.get() + " applies to fine-tuning and cannot be combined with " + forScratch.get());
         }
         Corpus corpus = data.corpus();
+        boolean labelsArticles =
+                ArticleLabels.areOneClass(corpus) || (forTuning.isPresent() && ArticleLabels.nameTopics(corpus));
+        if (!labelsArticles || forScratch.isPresent() || options.staysInTribuoFormat()) {
+            CorpusChecks.trainable(corpus);
+        }
         if (options.staysInTribuoFormat()) {
             return new TribuoRoute(corpus, options);
         }
@@ -65,6 +73,9 @@ public final class Routes {
             TuningData tuning = new TuningData(corpus, data.columns(), pair.get());
             return corpus.standalone() ? new TextTuningRoute(tuning, options) : new ArticleTuningRoute(tuning, options);
         }
+        if (labelsArticles) {
+            return new TopicRoute(corpus, options);
+        }
         if (forTuning.isPresent()) {
             throw CorpusChecks.invalid(
                     corpus,
@@ -76,7 +87,11 @@ public final class Routes {
         String cause = corpus.labels().size() > 2
                 ? "there are more than two labels"
                 : "nothing says which label is story and which is spam (see --drop-label)";
-        return new ScratchRoute(data, options, "from scratch, because " + cause);
+        return new ScratchRoute(
+                data,
+                options,
+                "from scratch, because " + cause
+                        + (ArticleLabels.nameTopics(corpus) ? "; " + ArticleLabels.ADVICE : ""));
     }
 
     /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */

@@ -4,6 +4,7 @@
  * <ul>
  *   <li>{@code ScratchRoute} selects the settings of a model from scratch, and trains it.
  *   <li>{@code ArticleTuningRoute} fine-tunes on articles, and {@code TextTuningRoute} on single texts.
+ *   <li>{@code TopicRoute} corrects only the topic filter.
  *   <li>{@code MultiLabelRoute} trains with several labels per text.
  *   <li>{@code TribuoRoute} trains a model that stays in Tribuo's format.
  * </ul>

@@ -20,7 +20,7 @@ public final class LabelAgreement {
     private final List<Example> rows;
     private final List<Miss> misses;
 
-    private record Miss(Example row, Basis basis) {}
+    private record Miss(Example row, Basis basis, boolean isWholeArticle) {}
 
     /**
      * Describes labels that a model does not follow for one reason.
@@ -35,6 +35,10 @@ public final class LabelAgreement {
                 "with the opposite label on the same text",
                 "Give both paragraphs the same label, unless their places justify the difference."),
         TOPIC("on story text that the topic filter removes", "Pass --any-topic to keep articles on any topic."),
+        OFF_TOPIC(
+                "on whole articles that stay",
+                "The topic filter is off, does not check them, or found no story in them. For another topic than"
+                        + " geopolitics, use parasift train-topic."),
         STORY(
                 "on story text that is removed",
                 "Check the label. Raise --drop-threshold, or keep such lines with clean --keep PHRASE."),
@@ -63,9 +67,11 @@ public final class LabelAgreement {
     private static List<Miss> misses(ParagraphClassifier classifier, List<Example> article) {
         Example first = article.get(0);
         List<Verdict> verdicts = classifier.classify(first.input());
+        boolean isAllSpam =
+                article.size() == verdicts.size() && article.stream().allMatch(LabelAgreement::isSpam);
         return article.stream()
                 .filter(row -> isSpam(row) != (verdicts.get(row.paragraph()).decision() == Decision.DROP))
-                .map(row -> new Miss(row, verdicts.get(row.paragraph()).basis()))
+                .map(row -> new Miss(row, verdicts.get(row.paragraph()).basis(), isAllSpam))
                 .toList();
     }
 
@@ -120,6 +126,9 @@ public final class LabelAgreement {
     private static Cause cause(Miss miss, Set<String> conflicting) {
         if (!isSpam(miss.row) && miss.basis == Basis.SUBJECT) {
             return Cause.TOPIC;
+        }
+        if (miss.isWholeArticle) {
+            return Cause.OFF_TOPIC;
         }
         if (conflicting.contains(miss.row.text())) {
             return Cause.CONFLICT;

@@ -1,39 +1,52 @@
 package org.parasift.train.internal.tuning;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TopicFilter;
+import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
 
-/** Switches the topic filter of two models alike. A filter that drops whole articles would otherwise decide their comparison. */
+/** Gives two models the same topic filter. A filter that drops whole articles would otherwise decide their comparison. */
 public final class TopicSetting {
     /** The manifest key that describes what fine-tuning did to the filter. */
     public static final String KEY = "fineTuning.topic";
 
-    /** Starts the description of a filter that fine-tuning has learned from the labels. */
-    public static final String LEARNED = "filter learned";
-
     private TopicSetting() {}
 
-    /** Returns whether a model still has the topic filter of the one that it was fine-tuned from. */
-    public static boolean keepsFilter(Model tuned) {
-        return tuned.judgesSubject() && !tuned.manifest().getOrDefault(KEY, "").startsWith(LEARNED);
-    }
-
-    /** Returns a starting model for comparison. Its filter is off if the labels have rejected it. */
-    public static Model like(Model tuned, Model base) {
-        return keepsFilter(tuned) ? base : base.anySubject();
-    }
-
-    /** Gives the model of a fold the topic setting of the one that was fine-tuned on all folds. */
-    public static Model ofFold(Model fold, Model all) {
-        if (!all.judgesSubject()) {
-            return fold.anySubject();
+    /** Says what fine-tuning did to a model's filter, and with what effect. The list is empty for other models. */
+    public static List<String> describe(Model model) {
+        List<String> lines = new ArrayList<>();
+        if (model.manifest().containsKey(KEY)) {
+            lines.add(model.manifest().getOrDefault(KEY, ""));
+            TopicCounts.of(model.manifest()).ifPresent(counts -> lines.addAll(counts.lines()));
         }
-        // A learned filter has seen the fold's test articles. Trees of early releases have no separate topic model.
-        return keepsFilter(all)
-                ? ModelImpl.of(all)
-                        .topicModel()
-                        .<Model>map(ModelImpl.of(fold)::withNewsTopic)
-                        .orElse(fold)
-                : fold;
+        return lines;
+    }
+
+    /** Returns a starting model for comparison, whose filter is off or corrected like that of the tuned one. */
+    public static Model like(Model tuned, Model base) {
+        return tuned.judgesSubject() ? correctedLike(tuned, base) : base.anySubject();
+    }
+
+    /** Gives a starting model the correction of a model that was fine-tuned from it. */
+    public static Model correctedLike(Model tuned, Model base) {
+        return correction(tuned).equals(correction(base))
+                ? base
+                : ModelImpl.of(base).withTopicCorrection(correction(tuned));
+    }
+
+    public static TopicCorrection correction(Model model) {
+        return ModelImpl.of(model).topicModel().map(TopicModel::correction).orElse(TopicCorrection.NONE);
+    }
+
+    /** Turns the filter of a fold on or off like that of the model of all folds, whose correction it must not see. */
+    public static Model ofFold(Model fold, Model all) {
+        if (!all.judgesSubject() || fold.judgesSubject()) {
+            return all.judgesSubject() ? fold : fold.anySubject();
+        }
+        TopicFilter enabled = new TopicFilter(ModelImpl.of(fold).topicModel().orElseThrow(), true);
+        return ModelImpl.of(fold).withNewsParts(parts -> parts.withTopic(enabled));
     }
 }

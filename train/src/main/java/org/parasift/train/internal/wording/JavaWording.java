@@ -18,6 +18,7 @@ public final class JavaWording {
                     it -> "call Training.dropLabels(\"" + it.group(1) + "\")"),
             rule("--drop-label", "Training.dropLabels"),
             rule("train with --from-scratch", "call Training.fromScratch()"),
+            rule("pass -m built-in", "call Training.startFrom"),
             rule("--anyway", "Training.anyway()"),
             rule("--multi-label", "Training.ofMultiLabel"),
             rule(

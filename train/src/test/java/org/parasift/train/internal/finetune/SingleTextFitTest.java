@@ -179,7 +179,9 @@ class SingleTextFitTest {
         List<Example> football = Stream.of(
                         "The striker scored twice in the second half to win the cup final for his club.",
                         "The goalkeeper saved a penalty as the champions won the league match at home.",
-                        "The coach praised his midfielders after the team's third win of the football season.")
+                        "The coach praised his midfielders after the team's third win of the football season.",
+                        "The defender was sent off before half-time, and his team lost the derby by two goals.",
+                        "The club has signed a young winger, who scored twelve goals in the second division.")
                 .map(text -> Example.ofText(text, text, "on-topic", ""))
                 .toList();
         ParagraphClassifier again = ParagraphClassifier.of(new FineTuner(taught.model(), 1).fitTexts(football));

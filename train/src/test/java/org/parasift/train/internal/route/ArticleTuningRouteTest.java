@@ -45,6 +45,7 @@ import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.tuning.TopicCounts;
 
 class ArticleTuningRouteTest {
     private static final String POLITICS = "treaty minister border embassy envoy summit ceasefire troops sanctions";
@@ -111,16 +112,17 @@ class ArticleTuningRouteTest {
     @Tag("slow")
     @Tag("ci")
     void aModelFromScratchThatIsWorseThanTheBaseIsNotChosen() throws IOException {
-        // The filter drops 3 of 12 on-topic articles, so it is disabled. The others are only partly labelled, so no
-        // new filter is learned, and 6 of them resemble on-topic ones.
+        // The filter drops 5 of 9 on-topic articles, so it is turned off. The others are only partly labelled, so they
+        // do
+        // not count as off-topic, and 6 of them resemble on-topic ones.
         Stream<Example> rows = IntStream.range(0, 38).boxed().flatMap(number -> {
-            String topic = number < 9 ? POLITICS : number < 18 ? FOOD : SPORT;
+            String topic = number < 4 ? POLITICS : number < 15 ? FOOD : SPORT;
             List<String> lines = IntStream.range(0, 6)
                     .mapToObj(p -> article(topic, 10 * number + p).text(0).replace(" of the ", " " + number + " "))
                     .toList();
             Article article = Article.of("a" + number, lines);
             return IntStream.range(0, 5)
-                    .mapToObj(p -> new Example(article, p, number < 12 ? "on-topic" : "spam", "", Sure.YES, "", 0));
+                    .mapToObj(p -> new Example(article, p, number < 9 ? "on-topic" : "spam", "", Sure.YES, "", 0));
         });
         ModelSelection selection = run(base(), corpus(rows)).selection();
         List<Double> f1 = selection.candidates().stream()
@@ -232,25 +234,27 @@ class ArticleTuningRouteTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("ci")
-    void theBaseIsAlsoComparedWithoutAFilterThatWasReplaced() throws IOException {
-        Stream<Example> rows = Stream.concat(labelled(SPORT, 0, 8, true), labelled(FOOD, 0, 8, false));
+    void similarArticlesFollowACorrectionInBothDirections() throws IOException {
+        String wronglyKept = "treaty " + FOOD;
+        Stream<Example> rows = Stream.of(
+                        labelled(POLITICS, 0, 6, true),
+                        labelled(SPORT, 0, 4, true),
+                        labelled(wronglyKept, 10, 14, false))
+                .flatMap(some -> some);
         Outcome.FineTuning result = run(base(), corpus(rows));
-        assertThat(result.model().manifest().get(FineTuner.TOPIC)).startsWith("filter learned");
-        assertThat(result.selection().candidates()).last().satisfies(baseline -> {
-            assertThat(baseline.name()).isEqualTo("base --any-topic");
-            assertThat(baseline.heldOut().orElseThrow().kept()).isEqualTo(1);
-        });
+        assertThat(result.selection().fineTuned()).isTrue();
+        assertThat(TopicCounts.of(result.model().manifest())).contains(new TopicCounts(10, 4, 0, 4, 4, 0));
+        assertThat(kept(result.model(), SPORT)).isEqualTo(2);
+        assertThat(kept(result.model(), POLITICS)).isEqualTo(2);
+        assertThat(kept(result.model(), wronglyKept)).isZero();
     }
 
     @Test
-    void offTopicArticlesTrainANewFilter() {
-        Stream<Example> off = Stream.concat(labelled(POLITICS, 0, 6, false), labelled(FOOD, 0, 6, false));
-        Model model = new FineTuner(base(), 1).fit(corpus(Stream.concat(labelled(SPORT, 0, 8, true), off)));
+    void theFilterStaysOnIfMoreArticlesAreCorrectedInTheOtherDirection() {
+        Stream<Example> rows = Stream.concat(labelled(SPORT, 0, 5, true), labelled(POLITICS, 0, 6, false));
+        Model model = new FineTuner(base(), 1).fit(corpus(rows));
         assertThat(kept(model, SPORT)).isEqualTo(2);
         assertThat(kept(model, POLITICS)).isZero();
-        assertThat(kept(model, FOOD)).isZero();
     }
 
     @Test

@@ -1,0 +1,44 @@
+package org.parasift.train.internal.data;
+
+import java.util.List;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+
+/** Recognizes data whose labels only say which articles are relevant. It can correct a topic filter even with one label. */
+public final class ArticleLabels {
+    /** The label of a whole article on another topic, and the kind of spam of its paragraphs. */
+    public static final String OFF_TOPIC = "off-topic";
+
+    /** Says how a table of whole articles is used. Without a starting model, it trains a classifier as any other does. */
+    public static final String ADVICE = "pass -m built-in to correct the topic filter";
+
+    private static final String ON_TOPIC = "on-topic";
+    private static final String SPAM = "spam";
+
+    private ArticleLabels() {}
+
+    /** Returns whether the labels are {@code on-topic}, {@code off-topic} or both. */
+    public static boolean nameTopics(Corpus corpus) {
+        List<String> labels = corpus.labels();
+        return !labels.isEmpty() && List.of(ON_TOPIC, OFF_TOPIC).containsAll(labels);
+    }
+
+    /** Returns whether the rows are paragraphs that are all story, or all spam and cover a whole article. */
+    public static boolean areOneClass(Corpus corpus) {
+        List<String> labels = corpus.labels();
+        if (corpus.standalone() || labels.size() != 1) {
+            return false;
+        }
+        return nameTopics(corpus)
+                || (labels.contains(SPAM)
+                        && Example.byArticle(corpus.counted()).values().stream()
+                                .anyMatch(rows -> rows.size()
+                                        == rows.get(0).article().paragraphs().size()));
+    }
+
+    /** Returns the corpus, or throws {@link InputException} unless it has such labels or is {@linkplain CorpusChecks#trainable trainable}. */
+    public static Corpus orTrainable(Corpus corpus) {
+        return nameTopics(corpus) || areOneClass(corpus) ? corpus : CorpusChecks.trainable(corpus);
+    }
+}

@@ -1,0 +1,36 @@
+package org.parasift.train.internal.route;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.classify.Model;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+
+/** Corrects the topic filter by labels on whole articles. The paragraph model stays as it is, so there is nothing to select. */
+record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
+    /** The steps that progress counts. The caller has done the first, which is reading the data. */
+    private static final int STEPS = 3;
+
+    @Override
+    public Outcome.CorrectedFilter train(Progress progress) {
+        StartingModel base = options.start().get();
+        if (!FineTuner.supports(base.model()) || !base.model().judgesSubject()) {
+            throw CorpusChecks.invalid(
+                    corpus,
+                    "labels on whole articles, but the " + base.name() + " model has no topic filter to correct",
+                    "a model whose filter is on, or labels on the paragraphs of story and spam");
+        }
+        progress.step("correcting the topic filter", 1, STEPS);
+        Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        manifest.put("base", base.name());
+        manifest.put("seed", Long.toString(options.seed()));
+        progress.step("writing", 2, STEPS);
+        return new Outcome.CorrectedFilter(corpus, options.split(corpus), model.withManifest(manifest));
+    }
+}
