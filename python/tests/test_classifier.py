@@ -370,6 +370,25 @@ def test_train_topic_gives_a_model_for_cleaning(tmp_path):
     assert parasift.train_topic(articles, flags, tmp_path / "food.psm").path.read_bytes() == topic.path.read_bytes()
 
 
+def test_correct_topic_follows_its_labels_and_counts_errors(tmp_path):
+    war = (
+        "The European Union imposed new sanctions on Russia on Monday, after its troops had crossed the border.\n"
+        "Foreign ministers said that the embargo would remain until Moscow agreed to a ceasefire in Ukraine."
+    )
+    sport = (
+        "The striker scored twice in the second half as United beat City 3-1 in the league on Saturday.\n"
+        "The coach praised his goalkeeper, who saved a penalty in the last minute of the match."
+    )
+    first = parasift.correct_topic([war], numpy.array([False]), tmp_path / "first.psm")
+    assert (first.relevant, first.others, first.kept_before) == (0, 1, 1)
+    second = parasift.correct_topic([sport], ["on-topic"], tmp_path / "second.psm", titles=["Derby"], model=first)
+    assert "relevant articles lost in cross-validation: 1 of 1 before" in second.summary
+    with parasift.Cleaner(model=second, any_topic=False) as cleaner:
+        assert [cleaner.clean(text).topic for text in (war, sport)] == ["off-topic", "on-topic"]
+    with pytest.raises(ValueError, match="'spam' at position 0"):
+        parasift.correct_topic([war], ["spam"], tmp_path / "third.psm")
+
+
 def test_train_topic_refuses_an_old_tree_model(tmp_path):
     trees = pathlib.Path(__file__).parents[2] / "cli/src/test/resources/release-0.1.0/models/trees.psm"
     with pytest.raises(parasift.ProcessError, match=r"an old tree model .* from the built-in model"):

@@ -10,7 +10,7 @@ Calls with the same options share one Java process.
 learn_templates finds the lines that recur on each site of a corpus, for the option templates.
 find_duplicates finds the texts that nearly equal an earlier one.
 
-TextClassifier and train_topic train models on your own texts.
+correct_topic corrects the topic filter by your labels. TextClassifier and train_topic train models on your own texts.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ from ._options import Options
 from ._records import Site as _Site
 from ._results import Cleaned, Paragraph, Span
 from ._templates import Template, Templates
-from ._training import TrainedTopic, learn_templates, train_topic
+from ._training import CorrectedTopic, TrainedTopic, correct_topic, learn_templates, train_topic
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -43,6 +43,7 @@ __version__ = "2.0.0"
 __all__ = [
     "Cleaned",
     "Cleaner",
+    "CorrectedTopic",
     "JavaNotFoundError",
     "NotFittedError",
     "OffTopicWarning",
@@ -63,6 +64,7 @@ __all__ = [
     "clean_column",
     "clean_html",
     "clean_many",
+    "correct_topic",
     "find_duplicates",
     "learn_templates",
     "train_topic",

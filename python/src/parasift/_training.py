@@ -85,6 +85,29 @@ class TrainedTopic:
         return str(self.path)
 
 
+@dataclass(frozen=True)
+class CorrectedTopic(TrainedTopic):
+    """The result of correct_topic, which can be passed as the option ``model``.
+
+    The counts after the correction are cross-validated: each article is scored by a model that has not seen it.
+
+    Attributes:
+        relevant: The number of relevant articles.
+        lost_before: How many of them the original filter drops.
+        lost_after: How many of them the corrected filter drops.
+        others: The number of off-topic articles.
+        kept_before: How many of them the original filter keeps.
+        kept_after: How many of them the corrected filter keeps.
+    """
+
+    relevant: int
+    lost_before: int
+    lost_after: int
+    others: int
+    kept_before: int
+    kept_after: int
+
+
 def learn_templates(
     texts: Iterable[str | None],
     sites: Iterable[_records.Site | None] | None = None,
@@ -186,6 +209,49 @@ def _on_topic_class(targets: _labels.Targets, topic: str | None) -> int:
         return 1
     found = ", ".join(map(repr, targets.classes[:20]))
     raise ValueError(f"the labels are {found} and topic is {topic!r} (expected False and True, or a label as topic)")
+
+
+def correct_topic(
+    texts: Iterable[str | None],
+    relevant: Iterable[Any],
+    output: str | os.PathLike[str],
+    *,
+    titles: Iterable[str | None] | None = None,
+    model: str | os.PathLike[str] | None = None,
+    seed: int | None = None,
+) -> CorrectedTopic:
+    """Corrects the topic filter, so that these articles come out as labelled, and similar ones follow.
+
+    If most of the relevant articles are clearly on other topics, the filter is turned off instead, with a warning.
+
+    Args:
+        texts: Whole articles. One is enough, but relevant ones that the filter already keeps protect similar ones.
+        relevant: For each article, True or "on-topic" to keep it, and False or "off-topic" to drop it.
+        output: The model file to write.
+        titles: The titles of the articles.
+        model: The model to correct, which keeps any earlier corrections; the built-in one by default.
+        seed: The random seed; 1 by default.
+    """
+    names = [_topic_label(label, position) for position, label in enumerate(_columns.values(relevant, "relevant"))]
+    path = Path(output).expanduser().absolute()
+    with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
+        file = Path(folder, "model.psm")
+        options = {"output": file, "model": model or "built-in", "seed": seed}
+        result = _run(["train", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles))
+        manifest = json.loads(Path(folder, "model.manifest.json").read_bytes())
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(file.read_bytes())
+    result.warn_about_skipped_texts()
+    if manifest.get("subject") == "any":
+        warn(f"topic {manifest['fineTuning.topic']}")
+    keys = ("relevant", "lostBefore", "lostAfter", "others", "keptBefore", "keptAfter")
+    return CorrectedTopic(path, result.summary, *(int(manifest.get(f"topic.correction.{key}", 0)) for key in keys))
+
+
+def _topic_label(label: Any, position: int) -> str:
+    if _columns.is_missing(label) or label not in (True, False, "on-topic", "off-topic"):
+        raise ValueError(f"relevant has {label!r} at position {position} (expected True, False, on-topic or off-topic)")
+    return "on-topic" if label in (True, "on-topic") else "off-topic"
 
 
 def train_classifier(
