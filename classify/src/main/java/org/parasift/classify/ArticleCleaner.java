@@ -202,6 +202,18 @@ public final class ArticleCleaner {
     }
 
     /**
+     * Removes whole articles as off-topic by any condition. This overrides the model and every other option, including
+     * {@link #keep} and the exemptions. Their {@linkplain CleanedArticle#topic() topic} is {@link Topic.Status#OFF_TOPIC},
+     * with the model's own probability.
+     *
+     * @param condition a thread-safe test
+     * @return a cleaner that also removes these articles
+     */
+    public ArticleCleaner dropArticlesIf(Predicate<Article> condition) {
+        return with(rules.excludingIf(condition));
+    }
+
+    /**
      * Moves the threshold of the topic filter. Lower values keep more articles.
      *
      * @param probability the topic probability below which an article is removed
@@ -296,7 +308,7 @@ public final class ArticleCleaner {
 
     /**
      * Replaces the classifier, and with it the options for the model, the topic filter and markup. The phrase rules,
-     * exemptions and limits stay.
+     * the conditions on articles and the limits stay.
      *
      * @param other the new classifier
      * @return a cleaner with that classifier

@@ -137,7 +137,7 @@ final class CorpusRun {
                         .first();
     }
 
-    /** Finds the ids from {@code --keep-ids} in the output, which includes the batches of an interrupted run. */
+    /** Finds the ids from {@code --keep-ids} and {@code --drop-ids} in the output, which includes the batches of an interrupted run. */
     private List<String> rescuedIds(StructType columns) {
         Rescue rescue = model.value().rescue();
         if (!rescue.hasIds()) {

@@ -24,7 +24,7 @@ public final class HelpLayout {
     private static final List<Group> GROUPS = List.of(
             new Group(
                     "Topic options",
-                    "--any-topic --topic-threshold --keep-ids --keep-articles-with --skip-off-topic --rejects"),
+                    "--any-topic --topic-threshold --keep-ids --keep-articles-with --drop-ids --skip-off-topic --rejects"),
             new Group("Boilerplate options", "--learn-templates --templates --drop-threshold --drop-label"),
             new Group("Web page options", "--markdown --body-only --text-only --markup-model"),
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),

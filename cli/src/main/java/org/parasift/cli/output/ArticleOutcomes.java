@@ -7,6 +7,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.io.internal.data.Notices;
@@ -29,6 +30,7 @@ public final class ArticleOutcomes {
     private long offTopic;
     private long offTopicDropped;
     private long offTopicEmptied;
+    private long excluded;
     private long resumed;
     private long whole;
     private long otherLanguage;
@@ -40,6 +42,10 @@ public final class ArticleOutcomes {
 
     /** Counts a cleaned article. */
     public synchronized void count(CleanedArticle article) {
+        if (CleaningResult.of(article).isExcluded()) {
+            excluded++;
+            return;
+        }
         tally(article.outcome());
         unchecked.count(article);
         segments += article.removedSegmentCount();
@@ -150,8 +156,12 @@ public final class ArticleOutcomes {
                     + (kept == 0 ? "" : ", " + NumberFormats.grouped(kept) + " kept")
                     + (avoidable ? "; to keep them, use --keep-ids, --keep-articles-with or --any-topic" : ""));
         }
+        if (excluded > 0) {
+            console.complain(
+                    "--drop-ids: " + NumberFormats.count(excluded, "article") + (skipped ? " left out" : " emptied"));
+        }
         tellUnchecked(console, model);
-        long reported = offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage + garbled;
+        long reported = excluded + offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage + garbled;
         if (resumed > 0 && reported + unchecked.total() > 0) {
             console.complain(
                     "these counts exclude the " + NumberFormats.count(resumed, "record") + " of the interrupted run");

@@ -90,6 +90,7 @@ final class DocFiles {
         }
         Files.writeString(here.resolve("examples.csv"), examples);
         Files.writeString(here.resolve("keep-ids.txt"), "scraped:1\n");
+        Files.writeString(here.resolve("drop-ids.txt"), "budget\n");
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));
         copyFromProject("train/configs", here);

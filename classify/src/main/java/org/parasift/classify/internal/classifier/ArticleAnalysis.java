@@ -24,9 +24,15 @@ import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
  * @param continuations the segments that continue the paragraph of the previous one after a misplaced line break
  * @param topic empty if the model has no topic model
  * @param language the code of the article's language
+ * @param isMixed whether the article is English, but has text in another language
  */
 public record ArticleAnalysis(
-        Results paragraphs, Results segments, Set<Integer> continuations, Optional<Topic> topic, String language) {
+        Results paragraphs,
+        Results segments,
+        Set<Integer> continuations,
+        Optional<Topic> topic,
+        String language,
+        boolean isMixed) {
     public ArticleAnalysis {
         continuations = Set.copyOf(continuations);
     }

@@ -104,6 +104,11 @@ public final class ArticleScoring {
         return unfiltered;
     }
 
+    /** Returns the scoring of the same article by another model. It allocates its own buffers, so it is slow. */
+    public ArticleScoring with(ModelImpl other) {
+        return new ArticleScoring(other, new Analyzers(other.pipeline()::analyzer), settings, markup, context);
+    }
+
     /** Returns the scoring of single texts with this article's site and title. */
     public TextScoring texts() {
         return new TextScoring(model, analyzers, settings);
@@ -214,7 +219,8 @@ public final class ArticleScoring {
             }
             Optional<Topic> topic =
                     model.topicFilter().map(present -> analyzer.topic(table).result());
-            return new ArticleAnalysis(paragraphs, segments, continuations, topic, table.language());
+            boolean isMixed = !table.isOtherLanguage() && table.otherLanguageFraction() > 0;
+            return new ArticleAnalysis(paragraphs, segments, continuations, topic, table.language(), isMixed);
         });
     }
 

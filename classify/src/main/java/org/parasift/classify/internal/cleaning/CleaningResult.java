@@ -21,9 +21,11 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleAnalysis;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.classifier.ArticleScoring.Dropped;
+import org.parasift.classify.internal.cleaning.CleaningRules.Request;
 import org.parasift.classify.internal.cleaning.HeaderRules.KeptLines;
 import org.parasift.classify.internal.cleaning.Predictions.Entry;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.text.cut.ParagraphCuts;
 import org.parasift.classify.internal.text.cut.SegmentCuts;
 import org.parasift.text.Article;
@@ -47,7 +49,8 @@ public final class CleaningResult extends CleanedArticle {
     private final List<Verdict> segments;
     private final KeptLines keptFields;
     private final Outcome outcome;
-    private final boolean rescued;
+    private final CleaningRules rules;
+    private final Request request;
     private final List<Cut> cuts = new ArrayList<>();
     private final int removedParagraphs;
 
@@ -60,20 +63,20 @@ public final class CleaningResult extends CleanedArticle {
             ArticleScoring scoring,
             ArticleAnalysis analysis,
             Predictions predictions,
-            PhraseRules rules,
-            double keepAtLeast,
-            boolean rescued) {
-        this.rescued = rescued;
+            CleaningRules rules,
+            Request request) {
+        this.rules = rules;
+        this.request = request;
         this.original = scoring.article();
         this.scoring = scoring;
         this.analysis = analysis;
         this.predictions = predictions;
-        this.header = new HeaderRules(scoring.header(), rules);
+        this.header = new HeaderRules(scoring.header(), request == Request.DROP ? PhraseRules.NONE : rules.phrases());
         this.segmentsByParagraph = predictions.segmentsByParagraph();
         this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
         this.segments = predictions.segments().stream().map(Entry::verdict).toList();
         this.keptFields = header.keptLines();
-        Outcome ofText = predictions.outcome(keepAtLeast);
+        Outcome ofText = predictions.outcome(request == Request.DROP ? 0 : rules.keepAtLeast());
         this.outcome = ofText == Outcome.EMPTIED && !keptFields.isEmpty() ? Outcome.MOSTLY_DROPPED : ofText;
         for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
             cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
@@ -193,7 +196,48 @@ public final class CleaningResult extends CleanedArticle {
 
     /** {@return whether an id, phrase or condition exempted the article from the topic filter} */
     public boolean isRescued() {
-        return rescued;
+        return request == Request.KEEP;
+    }
+
+    /** {@return whether the article was removed because an id or condition marks it as off-topic} */
+    public boolean isExcluded() {
+        return request == Request.DROP;
+    }
+
+    /**
+     * Cleans the article again so that only its boilerplate is removed, even if it is off-topic or excluded. On the thread
+     * that has just cleaned it, this reuses the scores.
+     */
+    public CleaningResult withAnyTopic() {
+        return rules.clean(scoring.anyTopic(), isExcluded() ? Request.NONE : request);
+    }
+
+    /** {@return the topic model that has filtered the article, or would have without an exemption; empty if the filter is off} */
+    public Optional<TopicModel> topicFilter() {
+        boolean isOn = scoring.model().judgesSubject()
+                && (isRescued() || !scoring.settings().anyTopic());
+        return isOn ? scoring.model().topicModel() : Optional.empty();
+    }
+
+    /**
+     * Returns whether any text of a kept article would remain under a higher threshold of the topic filter.
+     *
+     * @param threshold a value above the article's topic probability
+     */
+    public boolean keepsTextIfOffTopicAt(double threshold) {
+        if (isRescued()
+                || rules.keepAtLeast() > 0
+                || !keptFields.isEmpty()
+                || predictions.segments().stream().anyMatch(Entry::isKeptByPhrase)) {
+            return true;
+        }
+        if (!analysis.isMixed()
+                && segments.stream().noneMatch(segment -> segment.basis().isUnreadable())) {
+            return false;
+        }
+        // The filter spares paragraphs in another language only if there are enough of them. Such articles are rare.
+        ArticleScoring stricter = scoring.with(scoring.model().withSubjectThreshold(threshold));
+        return !rules.clean(stricter, request).text().isBlank();
     }
 
     @Override
@@ -205,14 +249,15 @@ public final class CleaningResult extends CleanedArticle {
     }
 
     /**
-     * Returns whether the topic filter removed the whole article.
+     * Returns whether the topic filter, or the user in its place, removed the whole article.
      *
      * @return {@link #isDroppedAsOffTopic}, unless the filter was off, so that the article was removed only as boilerplate
      */
     public boolean isDroppedByTopicFilter() {
         return isDroppedAsOffTopic()
-                && scoring.model().judgesSubject()
-                && !scoring.settings().anyTopic();
+                && (isExcluded()
+                        || (scoring.model().judgesSubject()
+                                && !scoring.settings().anyTopic()));
     }
 
     /**
@@ -240,6 +285,11 @@ public final class CleaningResult extends CleanedArticle {
 
     @Override
     public Optional<Topic> topic() {
+        if (isExcluded()) {
+            return Optional.of(new Topic(
+                    Topic.Status.OFF_TOPIC,
+                    analysis.topic().orElse(Topic.NOT_CHECKED).probability()));
+        }
         return analysis.topic();
     }
 

@@ -16,19 +16,38 @@ import org.parasift.text.ParagraphSplitter;
  * @param phrases the phrases that override the model
  * @param keepAtLeast the minimum fraction of characters that must remain
  * @param exempt tests whether an article with a given title and fields is exempt from the topic filter
+ * @param excluded tests whether an article is off-topic whatever the model and the other rules say
  * @param wholeLines whether only complete lines are removed
  */
 public record CleaningRules(
-        PhraseRules phrases, double keepAtLeast, BiPredicate<Article, String> exempt, boolean wholeLines) {
+        PhraseRules phrases,
+        double keepAtLeast,
+        BiPredicate<Article, String> exempt,
+        Predicate<Article> excluded,
+        boolean wholeLines) {
     /** Follows the model. */
-    public static final CleaningRules NONE = new CleaningRules(PhraseRules.NONE, 0, (article, header) -> false, false);
+    public static final CleaningRules NONE =
+            new CleaningRules(PhraseRules.NONE, 0, (article, header) -> false, article -> false, false);
+
+    /** What the user has decided about an article, in place of the topic filter. */
+    enum Request {
+        NONE,
+        KEEP,
+        DROP
+    }
 
     /** Cleans an article. */
     public CleaningResult clean(ArticleScoring given) {
+        if (excluded.test(given.article())) {
+            return clean(given, Request.DROP);
+        }
         boolean rescued = exempt.test(
                 given.article(),
                 given.settings().title() + "\n" + given.header().fields());
-        ArticleScoring scoring = rescued ? given.anyTopic() : given;
+        return rescued ? clean(given.anyTopic(), Request.KEEP) : clean(given, Request.NONE);
+    }
+
+    CleaningResult clean(ArticleScoring scoring, Request request) {
         ArticleAnalysis analysis = scoring.analysis(wholeLines);
         ModelImpl model = scoring.model();
         List<String> dropLabels = model.labelRules().dropLabels(model.policy());
@@ -36,7 +55,12 @@ public record CleaningRules(
         Predictions predictions = scoring.export()
                 .map(text -> new FieldRules(text, phrases, dropLabels).applyTo(ofBody.in(text, model, !wholeLines)))
                 .orElse(ofBody);
-        return new CleaningResult(scoring, analysis, predictions, phrases, keepAtLeast, rescued);
+        return new CleaningResult(
+                scoring,
+                analysis,
+                request == Request.DROP ? predictions.excluded(dropLabels) : predictions,
+                this,
+                request);
     }
 
     public CleaningRules keeping(List<String> more) {
@@ -48,7 +72,7 @@ public record CleaningRules(
     }
 
     private CleaningRules with(PhraseRules other) {
-        return new CleaningRules(other, keepAtLeast, exempt, wholeLines);
+        return new CleaningRules(other, keepAtLeast, exempt, excluded, wholeLines);
     }
 
     private static List<String> concat(List<String> first, List<String> second) {
@@ -56,11 +80,11 @@ public record CleaningRules(
     }
 
     public CleaningRules keepingAtLeast(double fraction) {
-        return new CleaningRules(phrases, fraction, exempt, wholeLines);
+        return new CleaningRules(phrases, fraction, exempt, excluded, wholeLines);
     }
 
     public CleaningRules inWholeLines() {
-        return new CleaningRules(phrases, keepAtLeast, exempt, true);
+        return new CleaningRules(phrases, keepAtLeast, exempt, excluded, true);
     }
 
     /** Exempts the articles that meet a condition from the topic filter. */
@@ -76,6 +100,11 @@ public record CleaningRules(
     }
 
     private CleaningRules exempting(BiPredicate<Article, String> more) {
-        return new CleaningRules(phrases, keepAtLeast, exempt.or(more), wholeLines);
+        return new CleaningRules(phrases, keepAtLeast, exempt.or(more), excluded, wholeLines);
+    }
+
+    /** Removes the articles that meet a condition as off-topic. */
+    public CleaningRules excludingIf(Predicate<Article> condition) {
+        return new CleaningRules(phrases, keepAtLeast, exempt, excluded.or(condition), wholeLines);
     }
 }

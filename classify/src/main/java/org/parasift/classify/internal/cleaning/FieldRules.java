@@ -38,7 +38,7 @@ record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabel
         if (parts.get(0).isEmpty()) {
             return Optional.empty();
         }
-        boolean keptByPhrase = !line.isDropped() && !line.rule().isEmpty();
-        return Optional.ofNullable(rules.winners(parts).get(0)).filter(phrase -> phrase.keep() || !keptByPhrase);
+        return Optional.ofNullable(rules.winners(parts).get(0))
+                .filter(phrase -> phrase.keep() || !line.isKeptByPhrase());
     }
 }

@@ -30,15 +30,22 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
     /** The reason for the removal of a field. */
     private static final String FIELD = "field of a press export";
 
+    /** The reason for the removal of an article that the user has excluded. */
+    private static final String EXCLUDED = "article is marked as off-topic";
+
     /**
      * A final prediction.
      *
      * @param index its position among the classifier's own predictions, or -1 for a field of an export
-     * @param rule the phrase rule that decided it, the reason for dropping a field, or an empty string
+     * @param rule the phrase rule that decided it, the reason for dropping a field or an excluded article, or an empty string
      */
     record Entry(int index, Verdict verdict, String rule) {
         boolean isDropped() {
             return verdict.decision() == Decision.DROP;
+        }
+
+        boolean isKeptByPhrase() {
+            return !isDropped() && !rule.isEmpty();
         }
 
         /** Returns whether this is kept, and is a complete sentence or too long to be a fragment of a line. */
@@ -84,6 +91,23 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                 entry -> !entry.rule().isEmpty());
         return new Predictions(
                 export.merge(paragraphs, model, false, kind), export.merge(segments, model, divided, kind));
+    }
+
+    /** Drops every paragraph, because the user has marked the article as off-topic. */
+    Predictions excluded(List<String> dropLabels) {
+        List<Entry> dropped = new ArrayList<>(paragraphs.size());
+        for (Entry entry : paragraphs) {
+            Verdict ruled = PhraseRules.decide(entry.verdict, dropLabels, false);
+            Verdict verdict = new Verdict(
+                    ruled.paragraph(),
+                    ruled.label(),
+                    ruled.probability(),
+                    ruled.decision(),
+                    ruled.probabilities(),
+                    Basis.SUBJECT);
+            dropped.add(new Entry(entry.index, verdict, EXCLUDED));
+        }
+        return new Predictions(dropped, dropped);
     }
 
     /** Returns the outcome. The fields of an export count only if a phrase keeps them, or there is nothing else. */

@@ -171,7 +171,14 @@ public final class ClassifyCommand extends ArticleCommand {
     }
 
     private boolean hasRules() {
-        return Stream.of("--keep", "--drop", "--keep-file", "--drop-file", "--keep-ids", "--keep-articles-with")
+        return Stream.of(
+                        "--keep",
+                        "--drop",
+                        "--keep-file",
+                        "--drop-file",
+                        "--keep-ids",
+                        "--keep-articles-with",
+                        "--drop-ids")
                 .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
     }
 

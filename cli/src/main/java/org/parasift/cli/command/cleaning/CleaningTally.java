@@ -83,7 +83,7 @@ record CleaningTally(
     }
 
     private Reported reported(InputDocument.Text text, CleanedArticle result) {
-        ReportedArticle article = ReportedArticle.of(text, cleaner, result);
+        ReportedArticle article = ReportedArticle.of(text, result);
         return new Reported(
                 usesTemplates ? article.at(text.templateSite()) : article, article.removingTemplates(), text.url());
     }

@@ -31,11 +31,6 @@ final class Rerun {
         words.addAll(GivenArguments.without(
                 command, option -> Stream.of(option.names()).anyMatch(OMITTED::contains)));
         String line = ShellWords.line(words);
-        // A new name keeps the ids of an earlier round.
-        String file = "keep-ids.txt";
-        for (int round = 2; line.contains(file); round++) {
-            file = "keep-ids-" + round + ".txt";
-        }
         boolean tooLong = line.length() > MAX_LENGTH;
         String caveat = "";
         if (inPlace) {
@@ -47,6 +42,20 @@ final class Rerun {
             caveat = "Add the pipes or redirections of your run.";
         }
         boolean customThreshold = command.commandLine().getParseResult().hasMatchedOption("--topic-threshold");
-        return new RerunCommand(tooLong ? ShellWords.line(launcher) + " clean …" : line, file, customThreshold, caveat);
+        return new RerunCommand(
+                tooLong ? ShellWords.line(launcher) + " clean …" : line,
+                unusedFile("keep-ids", line),
+                unusedFile("drop-ids", line),
+                customThreshold,
+                caveat);
+    }
+
+    /** A new name keeps the ids of an earlier round. */
+    private static String unusedFile(String stem, String line) {
+        String file = stem + ".txt";
+        for (int round = 2; line.contains(file); round++) {
+            file = stem + "-" + round + ".txt";
+        }
+        return file;
     }
 }

@@ -26,6 +26,9 @@ record RunSummary(Console console, CleaningSummary summary, ArticleOutcomes outc
             console.counts().tell("");
         }
         console.say("read      " + summary.read() + resumeNote);
+        summary.keptTopics().ifPresent(counts -> console.say("topic     of the kept articles: " + counts));
+        summary.topicAdvice()
+                .ifPresent(advice -> console.say("          to drop the doubtful ones, relevant or not, " + advice));
         if (!summary.isEmpty()) {
             console.say("removed   " + summary.removed());
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Options that exempt single articles from the topic filter. */
+/** Options that keep or drop single articles in place of the topic filter. */
 public final class RescueOptions {
     private static final int MAX_SHOWN = 5;
 
@@ -41,6 +41,14 @@ public final class RescueOptions {
                     "Exempt the articles whose text, title or exported fields contain this phrase, as --keep-ids does. Can be repeated.")
     private List<String> phrases = new ArrayList<>();
 
+    @Option(
+            names = "--drop-ids",
+            paramLabel = "FILE",
+            description =
+                    "Drop the articles with these ids as off-topic, one id per line and with or without quotes. Only --keep-ids"
+                            + " overrides this. Can be repeated.")
+    private List<Path> droppedIdFiles = new ArrayList<>();
+
     /** Accepts a phrase that contains a word. */
     public static final class Phrase implements ITypeConverter<String> {
         @Override
@@ -58,11 +66,15 @@ public final class RescueOptions {
 
     /** Reads the id files. */
     public Rescue read() throws IOException {
+        return new Rescue(ids(idFiles), List.copyOf(phrases), ids(droppedIdFiles));
+    }
+
+    private static Set<String> ids(List<Path> files) throws IOException {
         Set<String> ids = new LinkedHashSet<>();
-        for (Path file : idFiles) {
+        for (Path file : files) {
             lines(file).stream().map(Rescue::key).filter(id -> !id.isEmpty()).forEach(ids::add);
         }
-        return new Rescue(ids, List.copyOf(phrases));
+        return ids;
     }
 
     /** Reads a list file in UTF-8, or in the charset of its byte order mark. */
@@ -82,14 +94,23 @@ public final class RescueOptions {
 
     /** Warns about the listed ids that are not among those found in the input. */
     public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
-        Set<String> missing = rescue.unmatched(found);
-        if (!missing.isEmpty()) {
-            List<String> shown = missing.stream()
+        tell(console, "--keep-ids", rescue.unmatched(found), "no record");
+        tell(console, "--drop-ids", rescue.unmatchedDrops(found), "no record");
+    }
+
+    /** Warns about the ids that dropped more than one record, because the user may have seen only one of them. */
+    public static void tellShared(Console console, Set<String> ids) {
+        tell(console, "--drop-ids", ids, "several records, which were all dropped");
+    }
+
+    private static void tell(Console console, String option, Set<String> ids, String matched) {
+        if (!ids.isEmpty()) {
+            List<String> shown = ids.stream()
                     .limit(MAX_SHOWN)
                     .map(MalformedDataException::quote)
                     .toList();
-            console.complain("--keep-ids: " + NumberFormats.count(missing.size(), "id") + " matched no record: "
-                    + String.join(", ", shown) + (missing.size() > MAX_SHOWN ? ", …" : ""));
+            console.complain(option + ": " + NumberFormats.count(ids.size(), "id") + " matched " + matched + ": "
+                    + String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : ""));
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,8 @@ public final class DocumentRun {
     private final @Nullable OutputFiles files;
     private final ProgressBar progress;
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
-    private final Set<String> rescued = new HashSet<>();
+    private final Set<String> listedIds = new HashSet<>();
+    private final Set<String> sharedDroppedIds = new TreeSet<>();
     private InputReadings readings;
     private Consumer<InputDocument.Text> observer = text -> {};
     private Workload workload = Workload.FAST;
@@ -143,7 +145,8 @@ public final class DocumentRun {
             sink.end(reader);
             hasUnreadRest = reader.notices().hasUnreadRest();
             console.tell(reader.notices(), reader.replaced());
-            RescueOptions.tellUnmatched(rescue, console, rescued);
+            RescueOptions.tellUnmatched(rescue, console, listedIds);
+            RescueOptions.tellShared(console, sharedDroppedIds);
         }
         boolean hasFailed = hasUnreadRest || (failed > 0 && !input.lenient());
         if (hasFailed && failed == records && files != null) {
@@ -308,8 +311,8 @@ public final class DocumentRun {
     private void count(InputDocument document) {
         records++;
         console.counts().add(1);
-        if (rescue.lists(document.id())) {
-            rescued.add(document.id());
+        if (rescue.lists(document.id()) && !listedIds.add(document.id()) && rescue.drops(document.id())) {
+            sharedDroppedIds.add(document.id());
         }
         if (document instanceof InputDocument.Text text) {
             observer.accept(text);

@@ -56,6 +56,7 @@ class CleanSummaryTest {
                 .isEqualTo("parasift: 1 article off-topic (not about geopolitics): 1 emptied; to keep them, use"
                         + " --keep-ids, --keep-articles-with or --any-topic\n"
                         + "read      3 articles: kept 2, dropped 1 as off-topic\n"
+                        + "topic     of the kept articles: 2 sure, 0 doubtful\n"
                         + "removed   6 of 12 paragraphs " + fraction(2 * teaser + football, 2 * talks + football) + "\n"
                         + "          from the kept articles: 2 of 8 paragraphs " + fraction(teaser, talks) + "\n");
         assertThat(withoutSpeed(clean(Samples.jsonl(), "--any-topic")))
@@ -82,6 +83,7 @@ class CleanSummaryTest {
     void aSingleArticleIsSummarizedToo() {
         String summary = """
                 read      1 article: kept 1, dropped 0 as off-topic
+                topic     of the kept articles: 1 sure, 0 doubtful
                 removed   0 of 3 paragraphs (0.0% of the text)
                 """;
         assertThat(clean(TALKS).err()).endsWith(summary);
@@ -96,8 +98,11 @@ class CleanSummaryTest {
     void doubtAboutTheTopicIsNotDoubtAboutTheParagraphs() {
         assertThat(clean(FOOTBALL, "--topic-threshold=0.000001", "--report", report())
                         .err())
-                .doesNotContain("doubtful ");
-        assertThat(report()).content().contains("Articles under review").doesNotContain("Dropped articles", "Doubtful");
+                .doesNotContain("may be spam");
+        assertThat(report())
+                .content()
+                .contains("Doubtful articles")
+                .doesNotContain("Dropped articles", "Doubtful paragraphs", "Doubtful:");
     }
 
     @Test
@@ -173,7 +178,7 @@ class CleanSummaryTest {
     void aFolderGetsTheSameSummary() {
         assertThat(summary(clean(Samples.jsonl(), "--out-dir", root.resolve("out"))))
                 .isEqualTo(summary(clean(Samples.jsonl())))
-                .hasSize(3);
+                .hasSize(4);
     }
 
     @Test
@@ -203,13 +208,13 @@ class CleanSummaryTest {
     }
 
     private static List<String> summary(Run run) {
-        return matches(run.err(), "(?m)^(?:read|removed| +from the kept articles:) +(.*)");
+        return matches(run.err(), "(?m)^(?:read|topic +of the kept articles:|removed| +from the kept articles:) +(.*)");
     }
 
     private List<String> reportSummary() throws IOException {
         String page = Files.readString(report());
         String top = page.substring(page.indexOf("</h1>"), page.indexOf("</section>"));
-        return matches(top, ">(?:Read|Removed|From the kept articles:) ([^<]*)\\.<");
+        return matches(top, ">(?:Read|Topic of the kept articles:|Removed|From the kept articles:) ([^<]*)\\.<");
     }
 
     private static List<String> matches(String text, String regex) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Browser;
 import org.parasift.cli.testing.Samples;
+import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.write.Csv;
 
 /** Tests the report of {@code clean}, including its controls in a real browser. */
@@ -72,11 +73,56 @@ class CleaningReportPageTest {
                     .isEqualTo("0");
             assertThat(browser.complaints()).isEmpty();
         }
-        assertThat(Files.readString(ids)).isEqualTo("m7\n" + ODD_ID.replace("\r\n", " ") + "\n");
+        assertThat(Files.readString(ids)).isEqualTo("m7\n" + JsonObject.quote(ODD_ID) + "\n");
         assertThat(command).endsWith(" --keep-ids keep-ids.txt");
         String cleaned = rerun(command.replace("keep-ids.txt", ids.toString()));
         assertThat(cleaned).contains("Derby fans sang.").doesNotContain(TEASER);
         assertThat(matches(cleaned, "(The striker)")).hasSize(2);
+    }
+
+    @Test
+    @Tag("slow")
+    void articlesMarkedAsOffTopicGoWithTheCommandShown() throws IOException, InterruptedException {
+        String table = "id,text\n" + Csv.line("talks", TALKS) + Csv.line("wanted", FOOTBALL + "\nDerby fans sang.")
+                + Csv.line(ODD_ID, FOOTBALL) + Csv.line("it's, \"b\"", FOOTBALL);
+        clean(table, "--topic-threshold=0.000001");
+        Path keep = root.resolve("keep-ids.txt");
+        Path drop = root.resolve("drop-ids.txt");
+        String command;
+        try (Browser browser = open()) {
+            browser.click("#review [name=drop][value=wanted]");
+            browser.click("#review [name=keep][value=wanted]");
+            browser.click("#review .all[data-list=drop]");
+            browser.reload();
+            assertThat(browser.value(
+                            "[...document.querySelectorAll('#review :checked')].map(box => box.name).sort().join()"))
+                    .isEqualTo("drop,drop,keep");
+            assertThat(browser.value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+                    .isEqualTo("0");
+            browser.download("#selection .save[data-list=keep]", keep);
+            browser.download("#selection .save[data-list=drop]", drop);
+            command = browser.value("document.getElementById('command').textContent");
+            assertThat(browser.complaints()).isEmpty();
+        }
+        assertThat(command).endsWith(" --keep-ids keep-ids.txt --drop-ids drop-ids.txt --topic-threshold 0.000001");
+        String cleaned =
+                rerun(command.replace("keep-ids.txt", keep.toString()).replace("drop-ids.txt", drop.toString()));
+        assertThat(cleaned).contains("ceasefire", "Derby fans sang.").containsOnlyOnce("The striker");
+    }
+
+    @Test
+    void doubtfulArticlesAreListedLeastLikelyFirstUpToALimit() throws IOException {
+        StringBuilder table = new StringBuilder("id,text\n");
+        for (int i = 0; i < 510; i++) {
+            table.append(Csv.line(i, FOOTBALL.lines().toList().get(i % 3)));
+        }
+        String page = clean(table.toString(), "--topic-threshold=0.000001");
+        assertThat(page).contains("0 sure, 510 doubtful", "Only the first 500 are listed");
+        assertThat(matches(page, "data-probability=\"([^\"]+)").stream()
+                        .map(Double::valueOf)
+                        .toList())
+                .hasSize(500)
+                .isSorted();
     }
 
     @Test
@@ -174,9 +220,9 @@ class CleaningReportPageTest {
                 .contains("read      " + summary + "\n");
         String page = clean(table, "--topic-threshold=0.1");
         assertThat(page)
-                .contains(summary, "<b>0</b> kept for review", "<b>1</b> on-topic", "<b>3</b> left without text")
+                .contains(summary, "<b>0</b> doubtful", "<b>1</b> sure", "<b>3</b> left without text")
                 .contains("<td>1</td><td>this run", "had no text</th><td>1")
-                .doesNotContain("Articles under review");
+                .doesNotContain("Doubtful articles");
         assertThat(matches(page, "</label></th><td>(\\d+)")).isSubsetOf("0", "1", "2");
         assertThat(clean(table, "--topic-threshold=0.9"))
                 .contains("1 had no text")
@@ -238,7 +284,7 @@ class CleaningReportPageTest {
             assertThat(run.out().lines()).as(thresholds.get(i)).hasSize(Integer.parseInt(kept.get(i)));
         }
         List<Double> dropped =
-                matches(page.substring(0, page.indexOf("id=\"rescue\"")), "data-probability=\"([^\"]+)").stream()
+                matches(page.substring(0, page.indexOf("id=\"review\"")), "data-probability=\"([^\"]+)").stream()
                         .map(Double::valueOf)
                         .toList();
         assertThat(dropped).hasSizeGreaterThan(3).isSortedAccordingTo((a, b) -> Double.compare(b, a));

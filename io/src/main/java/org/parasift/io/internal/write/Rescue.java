@@ -1,30 +1,45 @@
 package org.parasift.io.internal.write;
 
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.data.JsonObject;
 
-/** The exemptions. Immutable, and can be sent to Spark executors. */
+/** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
 @SuppressWarnings("serial") // the collections are serializable
 public final class Rescue implements Serializable {
-    /** No exemptions. */
-    public static final Rescue NONE = new Rescue(new LinkedHashSet<>(), List.of());
+    /** Leaves every article to the topic filter. */
+    public static final Rescue NONE = new Rescue(Set.of(), List.of(), Set.of());
 
     private static final long serialVersionUID = 1;
     private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n?|\\n");
 
+    /** An id that a list would lose, or read as another id in quotes. */
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("(?s)|\".*\"|'.*'|.*[\\x00-\\x1F\\uFEFF\\p{Cs}].*");
+
     private final Set<String> ids;
     private final String[] phrases;
+    private final Set<String> droppedIds;
 
-    public Rescue(Set<String> ids, List<String> phrases) {
+    /**
+     * Creates the rules. The ids are the {@linkplain #key stripped} lines of their lists.
+     *
+     * @param ids the articles to keep
+     * @param phrases the phrases whose articles are kept, unless they are in {@code droppedIds}
+     * @param droppedIds the articles to drop, unless they are in {@code ids}
+     */
+    public Rescue(Set<String> ids, List<String> phrases, Set<String> droppedIds) {
         this.ids = ids;
+        this.droppedIds = droppedIds;
         this.phrases = phrases.toArray(String[]::new);
     }
 
@@ -33,29 +48,52 @@ public final class Rescue implements Serializable {
         return LINE_BREAK.matcher(id).replaceAll(" ").strip();
     }
 
+    /** Returns the line of a list that stands for an id and no other: the id itself if possible, or else a JSON string. */
+    public static String line(String id) {
+        return id.equals(id.strip()) && !NEEDS_QUOTES.matcher(id).matches() ? id : JsonObject.quote(id);
+    }
+
     public ArticleCleaner applyTo(ArticleCleaner cleaner) {
         return isEmpty()
                 ? cleaner
-                : cleaner.keepArticlesIf(article -> lists(article.id())).keepArticlesWith(phrases);
+                : cleaner.keepArticlesIf(article -> keeps(article.id()))
+                        .keepArticlesWith(phrases)
+                        .dropArticlesIf(article -> drops(article.id()));
     }
 
     public boolean isEmpty() {
-        return ids.isEmpty() && phrases.length == 0;
+        return !hasIds() && phrases.length == 0;
     }
 
     public boolean hasIds() {
-        return !ids.isEmpty();
+        return !ids.isEmpty() || !droppedIds.isEmpty();
     }
 
     /** Returns whether an id file lists a record's id. */
     public boolean lists(String id) {
-        return hasIds() && selectors(id).anyMatch(ids::contains);
+        return keeps(id) || drops(id);
     }
 
-    /** Returns the listed ids that are not among those found in the input. */
+    private boolean keeps(String id) {
+        return !ids.isEmpty() && selectors(id).anyMatch(ids::contains);
+    }
+
+    /** Returns whether a record is dropped because of its id. */
+    public boolean drops(String id) {
+        return !droppedIds.isEmpty() && exactSpellings(id).anyMatch(droppedIds::contains) && !keeps(id);
+    }
+
+    /** Returns the ids to keep that are not among those found in the input. */
     public Set<String> unmatched(Collection<String> found) {
         Set<String> missing = new LinkedHashSet<>(ids);
         found.forEach(id -> selectors(id).forEach(missing::remove));
+        return missing;
+    }
+
+    /** Returns the ids to drop that are not among those found in the input. */
+    public Set<String> unmatchedDrops(Collection<String> found) {
+        Set<String> missing = new LinkedHashSet<>(droppedIds);
+        found.forEach(id -> exactSpellings(id).forEach(missing::remove));
         return missing;
     }
 
@@ -65,14 +103,30 @@ public final class Rescue implements Serializable {
 
     /** Returns the lines that list an id: the id itself, and the id in quotes as CSV, JSON and Python write it. */
     private static Stream<String> spellings(String id) {
-        return Stream.of(id, '"' + id.replace("\"", "\"\"") + '"', JsonObject.quote(id), "'" + id + "'")
-                .map(Rescue::key);
+        return Stream.concat(Stream.of(id), quoted(id)).map(Rescue::key);
     }
 
-    /** Identifies the exemptions in the checkpoint of an interrupted run. */
+    /** Returns the lines that drop an id. They do not match similar ids, as those that keep it do, because that would lose articles. */
+    private static Stream<String> exactSpellings(String id) {
+        return Stream.concat(Stream.of(line(id)), quoted(id));
+    }
+
+    private static Stream<String> quoted(String id) {
+        return Stream.of('"' + id.replace("\"", "\"\"") + '"', JsonObject.quote(id), "'" + id + "'");
+    }
+
+    /** Identifies the rules in the checkpoint of an interrupted run. */
     public String text() {
         return isEmpty()
                 ? ""
-                : " rescue " + ids.hashCode() + " " + List.of(phrases).hashCode();
+                : " rescue " + ids.hashCode() + " " + List.of(phrases).hashCode()
+                        + (droppedIds.isEmpty() ? "" : " drop " + checksum(droppedIds));
+    }
+
+    /** The hash code of a set is a sum, which is the same for the ids 1 and 4 as for 2 and 3. */
+    private static long checksum(Set<String> lines) {
+        CRC32C sum = new CRC32C();
+        sum.update(String.join("\n", new TreeSet<>(lines)).getBytes(StandardCharsets.UTF_8));
+        return sum.getValue();
     }
 }

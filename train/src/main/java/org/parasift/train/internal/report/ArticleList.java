@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.internal.data.Site;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;
 
 /** The articles nearest the topic threshold, each with its full text, so that the user can search and tick them. */
@@ -71,8 +72,10 @@ final class ArticleList {
         String firstLine = story.isEmpty() ? "" : story.get(0);
         String title = article.title().isBlank() ? firstLine : article.title().strip();
         String text = fullText(article);
-        // Percent-encoding carries the id exactly; HTML cannot contain every character.
-        String key = article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8);
+        // Percent-encoding carries the line of the id file exactly; HTML cannot contain every character.
+        String key = article.id().length() > MAX_ID
+                ? ""
+                : URLEncoder.encode(Rescue.line(article.id()), StandardCharsets.UTF_8);
         return View.of("key", key)
                 .and("id", shorten(article.id(), MAX_TITLE))
                 .and("site", shorten(article.site(), MAX_TITLE))

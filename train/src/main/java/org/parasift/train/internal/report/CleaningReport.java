@@ -12,7 +12,7 @@ import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.train.internal.html.Html;
 
 /**
- * Builds an HTML page that shows what a cleaning run did: the articles that it dropped as off-topic, the paragraphs that
+ * Builds an HTML page that shows what a cleaning run did: the articles that it dropped as off-topic or kept in doubt, the paragraphs that
  * it was unsure of, and the boilerplate that it removed. It needs no labels. Memory use and page size are bounded for any
  * number of articles. Not thread-safe.
  */
@@ -95,7 +95,8 @@ public final class CleaningReport {
                 .and("correctsDoubts", !doubts.isEmpty())
                 .and("correctsRemovals", doubts.isEmpty())
                 .and("command", command.line())
-                .and("idsFile", command.idsFile())
+                .and("keepFile", command.keepFile())
+                .and("dropFile", command.dropFile())
                 .and("caveat", command.caveat());
         filter.ifPresent(topicModel -> topic.view(topicModel, command).forEach(view::and));
         return Optional.of(view);
@@ -112,6 +113,8 @@ public final class CleaningReport {
 
     private View summaryView() {
         return View.of("read", summary.read())
+                .and("keptTopics", summary.keptTopics())
+                .and("topicAdvice", summary.topicAdvice())
                 .and("removedFromAll", summary.removed())
                 .and("removedFromKept", summary.removedFromKept())
                 .and("keptInDoubt", summary.doubtful())

@@ -17,6 +17,7 @@ import org.parasift.text.Paragraph;
 public final class CleaningSummary {
     private final Counts all = new Counts();
     private final Counts kept = new Counts();
+    private final KeptTopics topics = new KeptTopics();
     private long dropped;
     private long emptied;
     private long blank;
@@ -52,6 +53,7 @@ public final class CleaningSummary {
         all.add(article);
         if (hasTextLeft(article)) {
             kept.add(article);
+            topics.add(CleaningResult.of(article));
             countDoubts(article);
         } else if (isBlank(article)) {
             blank++;
@@ -111,6 +113,16 @@ public final class CleaningSummary {
                 + " as off-topic"
                 + (emptied == 0 ? "" : ", emptied " + NumberFormats.grouped(emptied) + " as boilerplate")
                 + (blank == 0 ? "" : ", " + NumberFormats.grouped(blank) + " had no text");
+    }
+
+    /** Describes the topics of the kept articles: {@code 72 sure, 33 doubtful}; empty without any, or without the filter. */
+    public Optional<String> keptTopics() {
+        return topics.counts();
+    }
+
+    /** Says how to drop the articles whose topic is doubtful, if there are any: {@code use --topic-threshold 0.7}. */
+    public Optional<String> topicAdvice() {
+        return topics.advice();
     }
 
     /** Describes all removed text, including that of dropped articles: {@code 6 of 12 paragraphs (39.5% of the text)}. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
@@ -22,12 +21,12 @@ import org.parasift.text.Paragraph;
  */
 public record ReportedArticle(String id, String site, String title, CleanedArticle cleaned, CleanedArticle anyTopic) {
     /**
-     * Collects what the report needs. Call it on the thread where {@code cleaner} has just cleaned the document, which
+     * Collects what the report needs. Call it on the thread that has just cleaned the document, which
      * reuses its scores.
      */
-    public static ReportedArticle of(InputDocument.Text document, ArticleCleaner cleaner, CleanedArticle cleaned) {
+    public static ReportedArticle of(InputDocument.Text document, CleanedArticle cleaned) {
         boolean filtered = cleaned.isDroppedAsOffTopic() || topic(cleaned).status() == Topic.Status.OFF_TOPIC;
-        CleanedArticle anyTopic = filtered ? document.clean(cleaner.anyTopic()) : cleaned;
+        CleanedArticle anyTopic = filtered ? CleaningResult.of(cleaned).withAnyTopic() : cleaned;
         anyTopic.removed();
         String title = Optional.of(document.title())
                 .filter(field -> !field.isEmpty())

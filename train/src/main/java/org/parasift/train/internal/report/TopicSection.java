@@ -30,10 +30,15 @@ final class TopicSection {
     private final ArticleList review = new ArticleList(500, 2_000_000);
     private long onTopic;
     private long exempt;
+    private long excluded;
     private long notChecked;
     private long withoutText;
 
     void add(ReportedArticle article, String url) {
+        if (article.isDropped() && CleaningResult.of(article.cleaned()).isExcluded()) {
+            excluded++;
+            return;
+        }
         Topic topic = article.topic();
         boolean hasStory = CleaningSummary.hasTextLeft(article.anyTopic());
         if (!hasStory && !article.isDropped()) {
@@ -75,7 +80,10 @@ final class TopicSection {
                 .and(
                         "droppedList",
                         dropped.view("dropped", "Dropped articles").map(list -> list.and("isDropped", true)))
-                .and("reviewList", review.view("review", "Articles under review"))
+                .and(
+                        "reviewList",
+                        review.view("review", "Doubtful articles")
+                                .map(list -> list.and("reviewThreshold", NumberFormats.plain(model.review()))))
                 .and("topic", hasChart() ? Optional.of(chart(model, command)) : Optional.empty())
                 .unlessZero("unchecked", hasChart() ? 0 : notChecked, "article")
                 .and("thresholdOption", command.customThreshold() ? NumberFormats.plain(model.threshold()) : "");
@@ -100,6 +108,7 @@ final class TopicSection {
                 .and("review", NumberFormats.grouped(review.count()))
                 .and("onTopic", NumberFormats.grouped(onTopic))
                 .unlessZero("exempt", exempt)
+                .unlessZero("excluded", excluded)
                 .unlessZero("notChecked", notChecked)
                 .unlessZero("withoutText", withoutText)
                 .and("threshold", NumberFormats.plain(model.threshold()))
@@ -107,7 +116,7 @@ final class TopicSection {
                 .and("reviewBelow", model.review() > model.threshold() ? NumberFormats.plain(model.review()) : "")
                 .and("reviewX", NumberFormats.percent(model.review()))
                 .and("histogram", histogram(model))
-                .and("thresholds", thresholds(model.threshold(), command.customThreshold()));
+                .and("thresholds", thresholds(model, command.customThreshold()));
     }
 
     /** Heights are square roots, so that the few articles near the threshold remain visible beside the peaks at 0 and 1. */
@@ -147,13 +156,17 @@ final class TopicSection {
         return View.of("bars", bars).and("ticks", ticks);
     }
 
-    private List<View> thresholds(double current, boolean custom) {
+    private List<View> thresholds(TopicModel model, boolean custom) {
+        double current = model.threshold();
         long always = exempt + notChecked;
         TreeMap<Double, Long> kept = new TreeMap<>();
         for (int boundary : THRESHOLDS) {
             kept.put(
                     (double) boundary / BINS,
                     always + Arrays.stream(decided, boundary, BINS).sum());
+        }
+        if (model.review() > current) {
+            kept.put(model.review(), always + onTopic);
         }
         long keptNow = always + review.count() + onTopic;
         kept.put(current, keptNow);

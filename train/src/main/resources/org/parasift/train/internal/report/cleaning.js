@@ -9,14 +9,16 @@ const all = (selector, parent = document) => [...parent.querySelectorAll(selecto
 const number = value => value.toLocaleString('en');
 const boxes = all('.articles input');
 const ruleBoxes = all('.doubt input');
-const file = by('rescue').dataset.file;
-const ticked = new Set(); // percent-encoded ids
+const LISTS = ['keep', 'drop']; // each has an option, such as --keep-ids, and a file
+const file = list => by('rescue').dataset[list];
+const ticked = new Map(); // the list of each percent-encoded line of an id file
+const unsaved = new Set(); // the lists that neither the browser nor a file has stored
 const storageKey = 'parasift-report-' + fingerprint();
-let saved = true;
 
 const selectedThreshold = () => document.querySelector('[name=threshold]:checked');
 const shellQuote = text => "'" + text.replaceAll("'", "'\\''") + "'";
 const rule = box => ' --' + box.name + '=' + shellQuote(box.value);
+const idsIn = list => [...ticked.keys()].filter(id => ticked.get(id) === list);
 const tickedRules = () => ruleBoxes.filter(box => box.checked).map(rule);
 
 // Ignores case, accents, invisible characters, and the shape of quotation marks, dashes and spaces.
@@ -35,7 +37,7 @@ function fingerprint() {
 // Stores the ticks and the threshold in the browser, and returns whether that is allowed.
 function remember() {
   try {
-    const state = { ids: [...ticked], rules: tickedRules(), threshold: selectedThreshold()?.value };
+    const state = { articles: [...ticked], rules: tickedRules(), threshold: selectedThreshold()?.value };
     localStorage.setItem(storageKey, JSON.stringify(state));
     return true;
   } catch (denied) {
@@ -52,7 +54,7 @@ function recall() {
   }
   if (!state) return;
   ticked.clear();
-  state.ids.forEach(id => ticked.add(id));
+  state.articles?.forEach(([id, list]) => ticked.set(id, list));
   all('[name=threshold]').forEach(radio => { radio.checked = radio.value === state.threshold; });
   ruleBoxes.forEach(box => { box.checked = state.rules?.includes(rule(box)); });
   if (state.threshold) showThreshold(Number(state.threshold));
@@ -70,19 +72,21 @@ function thresholdOption() {
 function update() {
   const rules = tickedRules();
   const count = ticked.size + rules.length;
-  boxes.forEach(box => { box.checked = ticked.has(box.value); }); // records with the same id are kept together
+  boxes.forEach(box => { box.checked = ticked.get(box.value) === box.name; }); // records with the same id go together
   by('selection').hidden = !count;
   by('ticked').textContent = number(count) + ' ticked';
-  all('.save').forEach(button => { button.hidden = button.disabled = !ticked.size; });
-  by('save-step').hidden = !ticked.size;
-  const options = (ticked.size ? ' --keep-ids ' + file : '') + thresholdOption() + rules.join('');
+  const used = LISTS.filter(list => idsIn(list).length);
+  all('.save').forEach(button => { button.hidden = button.disabled = !used.includes(button.dataset.list); });
+  LISTS.forEach(list => { by(list + '-step').hidden = !used.includes(list); });
+  const options = used.map(list => ' --' + list + '-ids ' + file(list)).join('') + thresholdOption() + rules.join('');
   all('.options').forEach(span => { span.textContent = options; });
   by('copy').textContent = 'Copy';
 }
 
 function tick(chosen, on) {
-  chosen.forEach(box => on ? ticked.add(box.value) : ticked.delete(box.value));
-  saved = remember() || !ticked.size;
+  chosen.forEach(box => on ? ticked.set(box.value, box.name) : ticked.delete(box.value));
+  unsaved.clear();
+  if (!remember()) ticked.forEach(list => unsaved.add(list));
   update();
 }
 
@@ -98,13 +102,13 @@ function showThreshold(value) {
   update();
 }
 
-function save() {
-  const ids = [...ticked].map(id => decodeURIComponent(id.replaceAll('+', ' ')).replace(/\r\n?|\n/g, ' ') + '\n');
+function save(list) {
+  const ids = idsIn(list).map(id => decodeURIComponent(id.replaceAll('+', ' ')) + '\n');
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob(ids, { type: 'text/plain;charset=utf-8' }));
-  link.download = file;
+  link.download = file(list);
   link.click();
-  saved = true;
+  unsaved.delete(list);
   by('rescue').scrollIntoView();
 }
 
@@ -189,7 +193,10 @@ function browse(section) {
   };
   search.addEventListener('input', () => { limit = PAGE; show(); });
   more.addEventListener('click', () => { limit += 5 * PAGE; show(); });
-  section.querySelector('.all').addEventListener('click', () => tick(all('li:not([hidden]) input', section), true));
+  all('.all', section).forEach(button => button.addEventListener('click', () => {
+    const shown = all('li:not([hidden]) [name=' + button.dataset.list + ']', section);
+    tick(shown.filter(box => ticked.get(box.value) !== 'keep'), true); // an article to keep is never dropped in bulk
+  }));
   show();
 }
 
@@ -204,13 +211,13 @@ all('[name=threshold]').forEach(radio => radio.addEventListener('change', () => 
   remember();
   showThreshold(Number(radio.value));
 }));
-all('.save').forEach(button => button.addEventListener('click', save));
+all('.save').forEach(button => button.addEventListener('click', () => save(button.dataset.list)));
 by('clear').addEventListener('click', () => {
   ruleBoxes.forEach(box => { box.checked = false; });
   tick(boxes, false);
 });
 by('copy').addEventListener('click', copy);
-addEventListener('beforeunload', event => { if (!saved) event.preventDefault(); });
+addEventListener('beforeunload', event => { if (unsaved.size) event.preventDefault(); });
 addEventListener('storage', recall); // the same report in another tab
 recall();
 update();
