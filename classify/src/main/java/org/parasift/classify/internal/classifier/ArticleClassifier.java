@@ -82,7 +82,7 @@ public final class ArticleClassifier {
         if (title.isEmpty() && !markup.isIgnored()) {
             title = context.page().map(page -> page.metadata().title()).orElse("");
         }
-        return settings.withTitle(title);
+        return settings.withTitle(model.pipeline().readable(title));
     }
 
     /** Returns the scoring of single texts without a site or a title. */
@@ -94,7 +94,7 @@ public final class ArticleClassifier {
     public String identifyLanguage(String text) {
         return model.pipeline()
                 .languageDetector()
-                .map(detector -> detector.identify(text))
+                .map(detector -> detector.identify(model.pipeline().readable(text)))
                 .orElse(LanguageDetector.UNKNOWN);
     }
 

@@ -113,6 +113,11 @@ public final class Pipeline {
         return compiled.language();
     }
 
+    /** Returns a text with the letters that the model reads. */
+    public String readable(String text) {
+        return compiled.readable(text);
+    }
+
     /** Returns whether predictions depend on the article's site. */
     public boolean usesSite() {
         return usesSite;

@@ -30,6 +30,7 @@ import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
 import org.parasift.classify.internal.pipeline.score.TextModel;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
+import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.features.internal.network.SubwordVectors;
 
 /**
@@ -86,6 +87,19 @@ public record CompiledModel(
     /** Returns whether the paragraph trees score the topic, as in format versions 1 and 2. */
     public boolean hasTreeTopic() {
         return filtersTopic && topic.isEmpty();
+    }
+
+    /**
+     * Returns whether styled letters are read as plain ones, and headlines in capitals are separated from their line. A
+     * network without the pass for unrelated paragraphs reads as it did in training, because its results train that pass.
+     */
+    public boolean readsTypography() {
+        return unrelated.isPresent();
+    }
+
+    /** Returns a text with the letters that the model reads. */
+    public String readable(String text) {
+        return readsTypography() ? StyledLetters.plain(text) : text;
     }
 
     /** Creates the language check of a news model, for one thread. */

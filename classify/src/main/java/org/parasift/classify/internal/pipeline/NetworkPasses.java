@@ -13,6 +13,7 @@ import org.parasift.classify.internal.pipeline.pass.ErrorPagePass;
 import org.parasift.classify.internal.pipeline.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pipeline.pass.LineResultPass;
 import org.parasift.classify.internal.pipeline.pass.NetworkPass;
+import org.parasift.classify.internal.pipeline.pass.OwnHeadlinePass;
 import org.parasift.classify.internal.pipeline.pass.RepeatPass;
 import org.parasift.classify.internal.pipeline.pass.ShortItemPass;
 import org.parasift.classify.internal.pipeline.pass.UnitLayoutPass;
@@ -36,6 +37,7 @@ public final class NetworkPasses implements PassFactory {
         if (switches.protectsShortItems()) {
             rescoring.add(new CaptionPass(scorer));
         }
+        rescoring.add(new OwnHeadlinePass(scorer));
         model.singleParagraphPass(scorer).ifPresent(rescoring::add);
         if (model.settings().removesUnrelated() && model.settings().needsTopic()) {
             rescoring.add(ifMissing(topic));
@@ -88,6 +90,7 @@ public final class NetworkPasses implements PassFactory {
 
     private static UnitReader reader(CompiledModel model) {
         boolean decodesEntities = switches(model).decodesEntities();
-        return new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true, decodesEntities);
+        return new UnitReader(
+                model.segmenter().orElseThrow(), model.englishCheck(), true, decodesEntities, model.readsTypography());
     }
 }

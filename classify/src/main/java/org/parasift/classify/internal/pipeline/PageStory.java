@@ -35,7 +35,8 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
         boolean wholePage =
                 IntStream.range(0, page.article().paragraphs().size()).anyMatch(blocks::isUnmarked);
         Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, model.markupPolicy());
-        return new PageStory(story, wholePage, isEnglish(story, page.declaredLanguage(), check));
+        return new PageStory(
+                story, wholePage, isEnglish(story, model.readable(story.text()), page.declaredLanguage(), check));
     }
 
     /** Returns the kept blocks, or the whole page if there are none. */
@@ -49,8 +50,8 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
         return kept.isEmpty() ? page : Article.of(page.id(), kept);
     }
 
-    private static boolean isEnglish(Article story, String declaredLanguage, Optional<EnglishCheck> check) {
-        String text = story.text();
+    private static boolean isEnglish(
+            Article story, String text, String declaredLanguage, Optional<EnglishCheck> check) {
         if (story.paragraphs().isEmpty() || (text.length() < SHORT && !showsEnglish(text, declaredLanguage))) {
             return false;
         }

@@ -12,8 +12,9 @@
  *   <li>{@code export.ExportFields} holds what the readers of press exports share with the cleaner.
  * </ul>
  *
- * <p>This package has their smallest helpers. {@code Punctuation}, {@code SentenceEnds}, {@code JoinedWords} and {@code Entities}
- * read characters, {@code GuardedPattern} and {@code Copies} search, and {@code Resources} loads word lists.
+ * <p>This package has their smallest helpers. {@code Punctuation}, {@code SentenceEnds}, {@code JoinedWords}, {@code Entities}
+ * and {@code StyledLetters} read characters, {@code GuardedPattern} and {@code Copies} search, and {@code Resources} loads word
+ * lists.
  */
 @NullMarked
 package org.parasift.classify.internal.text;

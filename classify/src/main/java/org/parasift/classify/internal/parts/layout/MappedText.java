@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.segmenter.Words;
 import org.parasift.classify.internal.text.Entities;
 import org.parasift.classify.internal.text.Punctuation;
+import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
@@ -96,6 +97,20 @@ final class MappedText {
         Entities.decode(text, (c, index) -> decoded.append(c, offset(index)));
         MappedText result = decoded.build();
         return result.text.isEmpty() ? this : result.normalized();
+    }
+
+    /** Replaces {@link StyledLetters}. Full-width forms stay if {@code keepsFullWidth}, or if this text is East Asian. */
+    MappedText withPlainLetters(boolean keepsFullWidth) {
+        if (!StyledLetters.mayOccur(text.toCharArray(), 0, text.length())) {
+            return this;
+        }
+        boolean keeps = keepsFullWidth || StyledLetters.isEastAsian(text);
+        if (!StyledLetters.isStyled(text, keeps)) {
+            return this;
+        }
+        Builder plain = new Builder();
+        StyledLetters.read(text, keeps, (c, index) -> plain.append(c, offset(index)));
+        return plain.build().normalized();
     }
 
     /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
 import org.parasift.classify.internal.parts.segmenter.LearnedJoiner;
 import org.parasift.classify.internal.parts.segmenter.LiteralBreaks;
@@ -12,6 +13,7 @@ import org.parasift.classify.internal.parts.segmenter.ParagraphDivider;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.text.Punctuation;
+import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.classify.internal.text.lines.LineGroups;
 import org.parasift.classify.internal.text.lines.LineJoiner;
 import org.parasift.classify.internal.text.markdown.Markdown;
@@ -24,18 +26,35 @@ public final class UnitReader {
     private final ParagraphDivider divider;
     private final boolean screens;
     private final boolean decodesEntities;
+    private final boolean readsTypography;
 
     /** Creates a reader. If it {@code screens}, it skips the paragraphs in which a cheap test finds nothing to divide. */
     public UnitReader(Segmenter segmenter, EnglishCheck english, boolean screens) {
-        this(segmenter, english, screens, false);
+        this(segmenter, english, screens, false, false);
     }
 
     /** Creates a reader that may also decode HTML entities, which would change the predictions of earlier models. */
     public UnitReader(Segmenter segmenter, EnglishCheck english, boolean screens, boolean decodesEntities) {
+        this(segmenter, english, screens, decodesEntities, false);
+    }
+
+    /** Creates a reader that may also read styled letters as plain ones, and separate headlines in capitals. */
+    public UnitReader(
+            Segmenter segmenter,
+            EnglishCheck english,
+            boolean screens,
+            boolean decodesEntities,
+            boolean readsTypography) {
         this.joiner = new LearnedJoiner(segmenter.gaps(), segmenter.joins()::score, english);
         this.divider = new ParagraphDivider(segmenter.gaps(), segmenter.margins(), english, screens);
         this.screens = screens;
         this.decodesEntities = decodesEntities;
+        this.readsTypography = readsTypography;
+    }
+
+    /** Returns whether styled letters are read as plain ones. */
+    public boolean readsTypography() {
+        return readsTypography;
     }
 
     /** Finds the units of an article. Unless {@code divides}, each of its lines stays whole. */
@@ -52,10 +71,16 @@ public final class UnitReader {
         VisibleText visible = new VisibleText(lines, chars, markdown);
         MarkdownParagraphs found = new MarkdownParagraphs(lines, markdown, structure, visible);
         List<VisibleParagraph> paragraphs = normalized(chars.clone(), found.paragraphs());
-        if (decodesEntities && lines.text().indexOf('&') >= 0) {
+        boolean hasEntities = decodesEntities && lines.text().indexOf('&') >= 0;
+        if (hasEntities) {
             paragraphs = paragraphs.stream()
                     .map(paragraph -> paragraph.with(paragraph.visible().decoded()))
                     .toList();
+        }
+        if (readsTypography
+                && (StyledLetters.mayOccur(chars, 0, chars.length)
+                        || (hasEntities && lines.text().contains("&#")))) {
+            paragraphs = withPlainLetters(paragraphs);
         }
         if (!structure.isWrapped()) {
             paragraphs = joined(lines, paragraphs);
@@ -89,7 +114,10 @@ public final class UnitReader {
 
     private void addDivided(
             VisibleParagraph paragraph, Segment whole, long articleLength, SourceCuts cuts, UnitList units) {
-        List<Segment> segments = divider.divide(paragraph.text(), whole, articleLength, cuts::allows);
+        List<Segment> found = divider.divide(paragraph.text(), whole, articleLength, cuts::allows);
+        List<Segment> segments = readsTypography
+                ? divider.separateCapitals(paragraph.text(), found, articleLength, cuts::allows)
+                : found;
         if (segments.size() == 1) {
             units.add(paragraph, whole);
         } else {
@@ -114,6 +142,14 @@ public final class UnitReader {
         }
         return paragraphs.stream()
                 .map(paragraph -> paragraph.with(paragraph.visible().normalized()))
+                .toList();
+    }
+
+    private static List<VisibleParagraph> withPlainLetters(List<VisibleParagraph> paragraphs) {
+        boolean keepsFullWidth = StyledLetters.isEastAsian(
+                paragraphs.stream().map(VisibleParagraph::text).collect(Collectors.joining()));
+        return paragraphs.stream()
+                .map(paragraph -> paragraph.with(paragraph.visible().withPlainLetters(keepsFullWidth)))
                 .toList();
     }
 

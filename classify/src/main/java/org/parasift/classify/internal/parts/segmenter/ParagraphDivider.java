@@ -58,8 +58,7 @@ public final class ParagraphDivider {
         if (text.length() <= SHORTEST_STORY || (screen != null && !isLong && !screen.mayNeedDivision(text))) {
             return List.of(whole);
         }
-        // A paragraph has line breaks only if the caller wants its lines to be classified as one.
-        if (text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0) {
+        if (hasLineBreak(text)) {
             return List.of(whole);
         }
         words.open(text, 0, text.length());
@@ -71,6 +70,25 @@ public final class ParagraphDivider {
         }
         words.release();
         return segments;
+    }
+
+    /** Divides a paragraph's segments further, so that each {@linkplain CapitalRuns headline in capitals} is one. */
+    public List<Segment> separateCapitals(String text, List<Segment> segments, long articleLength, Cuts cuts) {
+        Segment.Kind kind = segments.get(0).kind();
+        boolean isUncut = kind == Segment.Kind.LINE && isLong(text, articleLength) && !hasLineBreak(text);
+        if (kind != Segment.Kind.FLATTENED && !isUncut) {
+            return segments;
+        }
+        List<CapitalRuns.Run> runs = CapitalRuns.find(text);
+        if (runs.isEmpty() || (isUncut && isOtherLanguage(text))) {
+            return segments;
+        }
+        return CapitalSegments.of(text, segments, runs, cuts);
+    }
+
+    /** A paragraph has line breaks only if the caller wants its lines to be classified as one. */
+    private static boolean hasLineBreak(String text) {
+        return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
     }
 
     /** Tests whether the length alone suggests that a text holds several paragraphs. */

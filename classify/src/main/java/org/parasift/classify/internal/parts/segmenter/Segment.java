@@ -22,7 +22,9 @@ public record Segment(int line, int start, int end, Kind kind, Gap before, Gap i
         LITERAL,
         /** A part of a line that is long enough to hold several paragraphs. */
         FLATTENED,
-        /** A part of such a line in a language other than English. */
+        /** A headline in capitals between the sentences of such a line. */
+        CAPITALS,
+        /** A part of a flattened line in a language other than English. */
         SENTENCE,
         /** A part of a shorter line that seems to have boilerplate attached. */
         ATTACHED

@@ -5,6 +5,7 @@ import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -15,6 +16,9 @@ public record UnitLayoutPass(PreparedText text, UnitReader reader) implements Pa
     public void run(UnitTable table) {
         Article article = text.source();
         if (article == null) {
+            if (reader.readsTypography() && StyledLetters.mayOccur(text.page().chars(), 0, text.length())) {
+                text.open(StyledLetters.plain(new String(text.page().chars(), 0, text.length())));
+            }
             table.addSingleText(text.length());
             return;
         }

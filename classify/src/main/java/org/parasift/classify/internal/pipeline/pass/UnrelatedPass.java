@@ -44,6 +44,7 @@ import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
@@ -136,7 +137,7 @@ public final class UnrelatedPass implements Pass {
         if (story.length > 1 && table.get(0).scores.scorer() instanceof MarkupScorer markup) {
             int first = story[0];
             List<String> texts = IntStream.rangeClosed(first, story[story.length - 1])
-                    .mapToObj(page::text)
+                    .mapToObj(block -> StyledLetters.plain(page.text(block)))
                     .toList();
             blocks.page().open(Article.of(page.id(), texts), Tokenizer.standard());
             Arrays.setAll(story, i -> story[i] - first);

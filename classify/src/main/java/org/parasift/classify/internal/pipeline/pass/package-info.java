@@ -9,8 +9,9 @@
  *   <li>{@code NetworkPass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
- *   <li>the rescoring passes: {@code CaptionPass}, {@code SingleParagraphPass}, {@code UnrelatedPass},
- *       {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code RepeatPass}, {@code EndingPass} and {@code SingleTextPass}
+ *   <li>the rescoring passes: {@code CaptionPass}, {@code OwnHeadlinePass}, {@code SingleParagraphPass},
+ *       {@code UnrelatedPass}, {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code RepeatPass}, {@code EndingPass} and
+ *       {@code SingleTextPass}
  *   <li>{@code DecisionPass} and {@code ShortItemPass}
  *   <li>{@code TemplatePass}
  *   <li>{@code LineResultPass}

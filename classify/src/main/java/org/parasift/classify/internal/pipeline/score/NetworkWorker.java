@@ -13,6 +13,7 @@ import org.parasift.classify.internal.parts.network.NetworkInputs;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.OwnTerms;
 import org.parasift.classify.internal.parts.network.Window;
+import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.internal.network.RowSum;
 
@@ -20,6 +21,15 @@ import org.parasift.features.internal.network.RowSum;
 final class NetworkWorker implements Scorer.Worker {
     /** Bounds each term, which must fit the fixed-point format that keeps explanations exact. */
     private static final double LIMIT = 1000;
+
+    /**
+     * The log-odds that are added for a headline in capitals inside a line. Nearly all are teasers, but those on the story's
+     * topic get little more than even odds from the network.
+     */
+    private static final double CAPITALS = 2;
+
+    /** A shorter headline may be a subheading, and gets no addition. */
+    private static final int SHORTEST_TEASER = 48;
 
     /** An error page has at most this many units. */
     private static final int LONGEST_ERROR_PAGE = 60;
@@ -56,7 +66,15 @@ final class NetworkWorker implements Scorer.Worker {
     }
 
     private double score(int index) {
-        return fixedPoint(pass.output(index, Output.SPAM) + network.offsets().of(inputs.unit(index)));
+        double score = pass.output(index, Output.SPAM) + network.offsets().of(inputs.unit(index));
+        return fixedPoint(isLikelyTeaser(window.start() + index) ? score + CAPITALS : score);
+    }
+
+    private boolean isLikelyTeaser(int unit) {
+        UnitLayout units = text.units();
+        return units != null
+                && units.kind(unit) == Segment.Kind.CAPITALS
+                && text.page().length(unit) >= SHORTEST_TEASER;
     }
 
     /** Runs the network on a unit's window unless that is the current one, and returns the unit's index in it. */
@@ -87,6 +105,10 @@ final class NetworkWorker implements Scorer.Worker {
                 network, inputs.unit(index), pass.states(0)[index], text.page().chars())) {
             reasons.add(new Reason(term.feature(), term.value(), fixedPoint(term.contribution())));
             rest -= fixedPoint(term.contribution());
+        }
+        if (isLikelyTeaser(paragraph)) {
+            reasons.add(new Reason("line:capitals-between-sentences", 1, CAPITALS));
+            rest -= CAPITALS;
         }
         reasons.add(new Reason("context:other-lines", 1, rest));
         return reasons;
