@@ -56,12 +56,23 @@ class TopicTrainingTest {
     }
 
     @Test
+    void moreOffTopicArticlesDoNotWeakenTheRegularization() {
+        VectorTable table =
+                VectorTable.of(List.of("rebels", "striker"), List.of(new float[] {2, 0}, new float[] {0, 2}));
+        List<TopicArticle> even = examples(WAR, SPORT);
+        List<TopicArticle> uneven = even.stream()
+                .map(article -> article.label() == TopicLabel.OTHER ? article.scaled(16) : article)
+                .toList();
+        assertThat(topic(fit(uneven, table), WAR)).isEqualTo(topic(fit(even, table), WAR));
+    }
+
+    @Test
     void ownTopicCanUseACustomTable() {
         VectorTable table = VectorTable.of(
                 List.of("rebels", "zorks", "striker"),
                 List.of(new float[] {2, 0}, new float[] {2, 0}, new float[] {0, 2}));
         TopicModel model = fit(articles(), table);
-        assertThat(topic(model, "Zorks").probability().orElseThrow()).isGreaterThan(0.7);
+        assertThat(topic(model, "Zorks").probability().orElseThrow()).isGreaterThan(0.6);
         assertThat(model.languages()).containsExactly("en");
     }
 

@@ -28,7 +28,7 @@ public final class TopicTraining {
     public static TopicModel fit(
             String name, List<TopicArticle> articles, String language, VectorTable table, long seed) {
         Settings settings = Settings.defaults().with("seed", seed);
-        List<TopicArticle> balanced = balanced(articles);
+        List<TopicArticle> balanced = balancedDown(articles);
         RowWeights subwords =
                 SubwordTraining.forSmallData(table, settings).fit(balanced).weights();
         Map<String, Double> margins = LanguageTransfer.margins(subwords, language, settings);
@@ -57,6 +57,17 @@ public final class TopicTraining {
         double on = weight(articles, TopicLabel.GEOPOLITICS);
         double off = weight(articles, TopicLabel.OTHER);
         return weighted(articles, on > 0 && off > 0 ? off / on : 1);
+    }
+
+    /**
+     * Gives both classes the total weight of the smaller one. Scaling a few on-topic articles up instead would weaken the
+     * regularization: the model memorizes them, and new ones score like off-topic articles.
+     */
+    private static List<TopicArticle> balancedDown(List<TopicArticle> articles) {
+        double on = weight(articles, TopicLabel.GEOPOLITICS);
+        double off = weight(articles, TopicLabel.OTHER);
+        double scale = on > 0 && on < off ? on / off : 1;
+        return balanced(articles).stream().map(article -> article.scaled(scale)).toList();
     }
 
     /** Multiplies the weights of the on-topic articles. */
