@@ -4,19 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.columns.InputColumns;
-import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.MalformedDataException;
@@ -25,10 +22,8 @@ import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.fit.TooFewRowsException;
-import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.topic.OwnTopicTraining;
 import org.parasift.train.internal.topic.TopicExample;
@@ -43,7 +38,7 @@ import picocli.CommandLine.Parameters;
         header = "Trains a model that keeps articles on your own topic.",
         description =
                 "Replaces geopolitics with the topic of your examples. The result is a complete model for -m, which"
-                        + " still removes boilerplate from text and web pages. About 20 articles on the topic and 20 on others are"
+                        + " still removes boilerplate from text and web pages. About 40 articles on the topic and 40 on others are"
                         + " enough to start.",
         footer = """
 
@@ -53,8 +48,6 @@ import picocli.CommandLine.Parameters;
                   parasift train-topic news.jsonl --label-column section --topic sport -o sport.psm""")
 public final class TrainTopicCommand extends BaseCommand {
     private static final String DATA_HASH = "topic.sha256";
-
-    private static final double TWO_SIDED_95 = 0.975;
 
     @Parameters(
             index = "0",
@@ -94,8 +87,9 @@ public final class TrainTopicCommand extends BaseCommand {
     @Option(
             names = "--recall",
             paramLabel = "P",
-            description = "Fraction of on-topic articles to aim to keep; lower values drop more (default: 0.99).")
-    private double recall = 0.99;
+            description =
+                    "Fraction of on-topic articles to aim to keep; lower values drop more (default: the most that the examples support, such as 0.97 for 40, up to 0.995).")
+    private @Nullable Double recall;
 
     @Mixin
     private final VectorsOption vectors = new VectorsOption();
@@ -108,7 +102,7 @@ public final class TrainTopicCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        check(recall > 0 && recall < 1, "--recall " + recall + " (expected above 0 and below 1)");
+        check(recall == null || (recall > 0 && recall < 1), "--recall " + recall + " (expected above 0 and below 1)");
         check(topic == null || !topic.isBlank(), "--topic requires a name");
         if (!OptionValues.isDash(output)) {
             TrainingOutput.requireWritable(output);
@@ -134,12 +128,14 @@ public final class TrainTopicCommand extends BaseCommand {
         }
         List<Article> articles = examples.stream().map(TopicExample::article).toList();
         VectorTable table = vectors.read(console, articles).orElseGet(VectorTable::builtIn);
-        OwnTopicTraining.Result result = train(new OwnTopicTraining(news, name, table, recall, seed), examples);
+        OptionalDouble aim = recall == null ? OptionalDouble.empty() : OptionalDouble.of(recall);
+        OwnTopicTraining.Result result = train(new OwnTopicTraining(news, name, table, aim, seed), examples);
         // The hash covers the cleaned articles, so only training can compute it.
         String hash = result.model().manifest().getOrDefault(DATA_HASH, "");
         earlier.requireHashes(DATA_HASH::equals, Set.of(hash));
         console.describe(
-                summary(source, result) + ModelOption.writeAndDescribe(console, result.model(), output),
+                OwnTopicText.of(source, result, aim.isPresent())
+                        + ModelOption.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
     }
 
@@ -185,30 +181,5 @@ public final class TrainTopicCommand extends BaseCommand {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
         }
-    }
-
-    private static String summary(String source, OwnTopicTraining.Result result) {
-        TopicModel filter = ModelImpl.of(result.model()).topicModel().orElseThrow();
-        StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
-                + "languages " + languages(filter) + "\n"
-                + "held out  5 folds; near-duplicate articles stay together\n\n"
-                + "on-topic articles kept      " + fraction(result.kept(), result.onTopic())
-                + "off-topic articles dropped  " + fraction(result.dropped(), result.offTopic())
-                + "\nthreshold " + String.format(Locale.ROOT, "%.4f", filter.threshold())
-                + "; change it with --topic-threshold\n");
-        result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
-        return text.toString();
-    }
-
-    private static String languages(TopicModel filter) {
-        return filter.languages().isEmpty()
-                ? "none"
-                : String.join(", ", filter.languages()) + "; articles in others are kept as not-checked";
-    }
-
-    private static String fraction(int count, int total) {
-        Scores.Interval interval = new Scores.Interval(
-                Binomial.lowerBound(count, total, TWO_SIDED_95), Binomial.upperBound(count, total, TWO_SIDED_95));
-        return count + " of " + total + ", recall " + ScoreTable.withInterval((double) count / total, interval) + "\n";
     }
 }

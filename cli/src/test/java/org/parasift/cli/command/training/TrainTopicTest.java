@@ -57,6 +57,7 @@ class TrainTopicTest {
         assertThat(run.out())
                 .as(run.err())
                 .contains("topic     sport", "kept      20 of 20", "dropped  20 of 20")
+                .containsPattern("aims to keep 95% of on-topic articles, which 20 distinct examples support")
                 .doesNotContain("warning");
         Path model = root.resolve("m.psm");
         String sport = article(SPORT, 999);
@@ -76,6 +77,16 @@ class TrainTopicTest {
                 .isNotEqualTo(Run.in(root, "", "classify", page, "-m", model, "--text-only")
                         .out());
         assertThat(ModelImpl.of(ModelFile.read(model)).usesMarkup()).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void aRecallThatTheExamplesCannotSupportIsUsedWithAWarning() throws IOException {
+        assertThat(trainOnTable(20, "sport", "other", "--recall", "0.99").out())
+                .containsPattern("\\(saved\\) +\\(extrapolated\\) 99% +0 \\(0.0%\\)")
+                .contains("aims to keep 99% of on-topic articles\n", "--topic-threshold")
+                .contains("warning   20 distinct on-topic articles cannot support a recall of 0.99, which requires 99");
+        assertThat(ModelFile.read(root.resolve("m.psm")).manifest()).containsEntry("topic.recall", "0.99");
     }
 
     @Test
