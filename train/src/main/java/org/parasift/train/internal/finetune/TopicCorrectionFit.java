@@ -19,9 +19,10 @@ import org.parasift.train.internal.tuning.TopicSetting;
 /**
  * Fits a {@link TopicCorrection}. Thread-safe.
  *
- * <p>The weights come from a logistic regression with the log-odds above the threshold as an {@linkplain LogisticRegression#pinOffset
- * offset}, and without an intercept, which would move every article. They need not fit the examples, because the correction
- * recognizes those, so their regularization is chosen only to lose few new relevant articles.
+ * <p>The weights come from a logistic regression with the log-odds above the threshold as an {@linkplain
+ * LogisticRegression#pinOffset offset}. They need not fit the examples, because the correction recognizes those, so their
+ * regularization is chosen only for new articles. The bias is set by a bounded rule, because a sample of errors says little
+ * about how common the topic is. Together, a small bias and weak weights lose fewer relevant articles than either alone.
  */
 final class TopicCorrectionFit {
     private static final double COST = 10;
@@ -33,9 +34,18 @@ final class TopicCorrectionFit {
      * Wrongly kept articles also lower the words of any news. Beyond this number, and one more for every {@link
      * #RELEVANT_PER_FURTHER} relevant articles that hold those words up, they share their cost.
      */
-    private static final int AT_FULL_COST = 15;
+    private static final int AT_FULL_COST = 4;
 
-    private static final double RELEVANT_PER_FURTHER = 4;
+    private static final double RELEVANT_PER_FURTHER = 10;
+
+    /** The most that the bias subtracts. It has the effect of raising the built-in threshold from 0.25 to 0.35. */
+    private static final double MAX_SHIFT = 0.5;
+
+    /** The bias never has the effect of a threshold above these log-odds. */
+    private static final double HIGHEST_THRESHOLD = -0.5;
+
+    /** This many wrongly kept articles that the filter doubts give the full bias. */
+    private static final double FOR_FULL_SHIFT = 20;
 
     /** The pseudo-examples of the offset dominate the gradient, so the usual tolerance would stop too early. */
     private static final double TOLERANCE = 1e-6;
@@ -54,11 +64,20 @@ final class TopicCorrectionFit {
     private final TopicCorrection earlier;
     private final double threshold;
     private final double thresholdLogit;
+    private final double review;
+    private final double maxShift;
 
     TopicCorrectionFit(ModelImpl base) {
         this.earlier = TopicSetting.correction(base);
         this.threshold = base.topicModel().map(TopicModel::threshold).orElse(0.0);
         this.thresholdLogit = Math.max(-LIMIT, Math.min(LIMIT, StrictMath.log(threshold / (1 - threshold))));
+        this.review = base.topicModel().map(TopicModel::review).orElse(0.0);
+        // The log-odds of a user's own topic have another scale, on which a shift could lose many articles.
+        boolean isBuiltIn = base.topicModel()
+                        .filter(topic -> topic.name().equals("geopolitics"))
+                        .isPresent()
+                && base.manifest().keySet().stream().noneMatch(key -> key.endsWith("topic.name"));
+        this.maxShift = isBuiltIn ? Math.max(0, Math.min(MAX_SHIFT, HIGHEST_THRESHOLD - thresholdLogit)) : 0;
     }
 
     boolean keeps(double logit) {
@@ -95,7 +114,11 @@ final class TopicCorrectionFit {
         }
         TopicCorrection unweighted = TopicCorrection.of(hardest(examples));
         boolean isRight = examples.stream().allMatch(one -> keeps(one.evidence().logit()) == one.isRelevant());
-        return isRight ? unweighted : unweighted.withWeights(weights(unweighted));
+        if (isRight) {
+            return unweighted;
+        }
+        double bias = bias(unweighted.examples());
+        return unweighted.withWeights(bias, weights(unweighted, bias));
     }
 
     /** Returns by how much an example is on the right side of the threshold. */
@@ -112,7 +135,18 @@ final class TopicCorrectionFit {
                         .toList();
     }
 
-    private double[] weights(TopicCorrection correction) {
+    /** Errors on doubtful articles show that the threshold is too low for the corpus. Each lost article cancels one. */
+    private double bias(List<Example> examples) {
+        int errors = 0;
+        for (Example example : examples) {
+            double logit = example.evidence().logit();
+            errors += !example.isRelevant() && keeps(logit) && Logistic.of(logit) < review ? 1 : 0;
+            errors -= example.isRelevant() && !keeps(logit) ? 1 : 0;
+        }
+        return errors <= 0 ? 0 : -maxShift * Math.min(1, errors / FOR_FULL_SHIFT);
+    }
+
+    private double[] weights(TopicCorrection correction, double bias) {
         double cost = cost(correction.examples());
         int offset = correction.features();
         LogisticRegression regression = new LogisticRegression();
@@ -124,7 +158,7 @@ final class TopicCorrectionFit {
             for (int i = 0; i < terms.size(); i++) {
                 features.put(correction.feature(terms.key(i)), (double) terms.value(i));
             }
-            features.put(offset, example.evidence().logit() - thresholdLogit);
+            features.put(offset, example.evidence().logit() + bias - thresholdLogit);
             // A weight for the class would also apply to the pseudo-examples.
             long copies = example.isRelevant() ? Math.round(COST_OF_RELEVANT / cost) : 1;
             for (int copy = 0; copy < copies; copy++) {

@@ -11,7 +11,7 @@ import org.parasift.classify.internal.format.ModelWriter;
 
 /**
  * Corrects a topic model by a user's labelled articles. A copy of one gets its label, however sure the model is. The log-odds
- * of any other article change by the weights of its {@link TopicTerms}. Immutable and thread-safe.
+ * of any other article change by a bias and the weights of its {@link TopicTerms}. Immutable and thread-safe.
  */
 public final class TopicCorrection {
     public static final TopicCorrection NONE = of(List.of());
@@ -27,6 +27,7 @@ public final class TopicCorrection {
     /** The distinct keys of all examples, ascending. */
     private final long[] keys;
 
+    private final double bias;
     private final float[] weights;
 
     /** By the index of a key, the examples that have it. */
@@ -41,14 +42,16 @@ public final class TopicCorrection {
 
     private record Posting(int example, float value) {}
 
-    private TopicCorrection(List<Example> examples, long[] keys, float[] weights, List<List<Posting>> postings) {
+    private TopicCorrection(
+            List<Example> examples, long[] keys, double bias, float[] weights, List<List<Posting>> postings) {
         this.examples = examples;
         this.keys = keys;
+        this.bias = bias;
         this.weights = weights;
         this.postings = postings;
     }
 
-    /** Creates a correction whose weights are 0. Of examples with the same terms, the first decides. */
+    /** Creates a correction whose bias and weights are 0. Of examples with the same terms, the first decides. */
     public static TopicCorrection of(List<Example> examples) {
         long[] keys = examples.stream()
                 .map(Example::terms)
@@ -66,11 +69,14 @@ public final class TopicCorrection {
                 postings.get(Arrays.binarySearch(keys, terms.key(i))).add(new Posting(example, terms.value(i)));
             }
         }
-        return new TopicCorrection(List.copyOf(examples), keys, new float[keys.length], postings);
+        return new TopicCorrection(List.copyOf(examples), keys, 0, new float[keys.length], postings);
     }
 
-    /** Returns a copy with a weight for each of the {@link #features}. */
-    public TopicCorrection withWeights(double[] other) {
+    /** Returns a copy with a bias, and a weight for each of the {@link #features}. */
+    public TopicCorrection withWeights(double otherBias, double[] other) {
+        if (!(Math.abs(otherBias) <= CERTAIN)) {
+            throw new IllegalArgumentException("topic bias " + otherBias + " (expected -10 to 10)");
+        }
         float[] rounded = new float[keys.length];
         for (int i = 0; i < rounded.length; i++) {
             rounded[i] = (float) other[i];
@@ -78,7 +84,7 @@ public final class TopicCorrection {
                 throw new IllegalArgumentException("topic weight " + other[i] + " (expected a finite number)");
             }
         }
-        return new TopicCorrection(examples, keys, rounded, postings);
+        return new TopicCorrection(examples, keys, otherBias, rounded, postings);
     }
 
     public List<Example> examples() {
@@ -106,7 +112,7 @@ public final class TopicCorrection {
         if (original.isPresent()) {
             return original.get().isRelevant() ? CERTAIN : -CERTAIN;
         }
-        double logit = article.logit();
+        double logit = article.logit() + bias;
         for (int i = 0; i < terms.size(); i++) {
             int feature = feature(terms.key(i));
             logit += feature < 0 ? 0 : (double) weights[feature] * terms.value(i);
@@ -139,6 +145,7 @@ public final class TopicCorrection {
             to.writeDouble(example.evidence().logit());
             example.terms().write(to);
         });
+        to.writeDouble(bias);
         to.writeEach(weights.length, i -> to.writeFloat(weights[i]));
     }
 
@@ -154,8 +161,10 @@ public final class TopicCorrection {
             examples.add(new Example(new TopicEvidence(logit, TopicTerms.read(from)), isRelevant));
         }
         TopicCorrection unweighted = of(examples);
+        double bias = from.readDouble("bias of the topic correction");
         float[] weights = from.readFloats(unweighted.features(), "weights of the topic correction");
         return unweighted.withWeights(
+                bias,
                 IntStream.range(0, weights.length).mapToDouble(i -> weights[i]).toArray());
     }
 }

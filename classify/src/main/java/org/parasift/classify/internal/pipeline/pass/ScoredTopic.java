@@ -162,7 +162,7 @@ final class ScoredTopic implements ArticleTopic {
         if (logit != uncorrected) {
             boolean isCopy = classifier.correction().original(terms()).isPresent();
             reasons.add(new Reason(
-                    isCopy ? "your label on this article" : "your labels on similar articles", 1, logit - uncorrected));
+                    isCopy ? "your label on this article" : "your labels on other articles", 1, logit - uncorrected));
             reasons.sort(Comparator.comparingDouble(reason -> -Math.abs(reason.contribution())));
         }
         return reasons;
