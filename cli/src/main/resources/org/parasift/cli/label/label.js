@@ -379,6 +379,7 @@ function describeTopic(now) {
   const lines = now.topic.filter(line => line !== 'no filter').map(sentence);
   by('topic').replaceChildren(...lines.map(line => make('p', '', line)));
   by('filter-off').hidden = !now.filterOff;
+  if (now.filterOff && article?.offTopic) by('notice').hidden = true;
   // A screen reader would repeat the notice whenever it is set.
   const notice = now.filterOff ? lines[0] : '';
   if (by('filter-off').textContent !== notice) by('filter-off').textContent = notice;

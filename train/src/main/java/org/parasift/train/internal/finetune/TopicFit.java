@@ -1,6 +1,7 @@
 package org.parasift.train.internal.finetune;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -122,13 +123,14 @@ final class TopicFit {
     private List<Labelled> droppedIfHeldOut(List<Labelled> articles) {
         int[] clusters = Clusters.discountingReplies(
                 articles.stream().map(Labelled::article).toList(), false);
-        List<Integer> distinct = IntStream.of(clusters).distinct().boxed().toList();
-        int[] folds = IntStream.of(clusters)
-                .map(cluster -> distinct.indexOf(cluster) % FOLDS)
-                .toArray();
+        Map<Integer, Integer> foldOfCluster = new HashMap<>();
+        int[] folds = new int[clusters.length];
+        for (int i = 0; i < folds.length; i++) {
+            folds[i] = foldOfCluster.computeIfAbsent(clusters[i], first -> foldOfCluster.size() % FOLDS);
+        }
         List<Labelled> dropped = new ArrayList<>();
         CrossValidator.DEFAULT
-                .map(Math.min(FOLDS, distinct.size()), fold -> {
+                .map(Math.min(FOLDS, foldOfCluster.size()), fold -> {
                     TopicCorrection fitted =
                             correction.of(correction.examples(select(articles, i -> folds[i] != fold)));
                     return select(articles, i -> folds[i] == fold && !keeps(fitted, articles.get(i)));

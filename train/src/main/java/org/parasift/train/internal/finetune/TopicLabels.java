@@ -32,8 +32,8 @@ final class TopicLabels {
     /** A kept paragraph of this length is prose, as a headline or a menu item is not. */
     private static final int PROSE = 100;
 
-    /** A page that is mostly removed has a story if this much prose remains. */
-    private static final int STORY = 200;
+    /** A page that is mostly removed has a story if this much prose remains. The offers of a paywall leave less. */
+    private static final int STORY = 500;
 
     /** This many paragraphs without any prose are a list, and not a short report. */
     private static final int LIST = 5;

@@ -4,6 +4,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.Progress;
@@ -31,6 +32,7 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
         manifest.put("base", base.name());
         manifest.put("seed", Long.toString(options.seed()));
         progress.step("writing", 2, STEPS);
-        return new Outcome.CorrectedFilter(corpus, options.split(corpus), model.withManifest(manifest));
+        return new Outcome.CorrectedFilter(
+                corpus, Split.byArticle(corpus, options.seed()), model.withManifest(manifest));
     }
 }

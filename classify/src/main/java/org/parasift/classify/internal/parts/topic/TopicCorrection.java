@@ -16,8 +16,8 @@ import org.parasift.classify.internal.format.ModelWriter;
 public final class TopicCorrection {
     public static final TopicCorrection NONE = of(List.of());
 
-    /** The cosine similarity from which an article is a copy. It allows for other boilerplate and small edits. */
-    private static final double COPY = 0.8;
+    /** The cosine similarity from which an article is a copy. It allows for edits, and for reading a page by its markup or its text. */
+    private static final double COPY = 0.7;
 
     /** The log-odds of a copy, which are beyond any threshold of four decimals other than 0 and 1. */
     private static final double CERTAIN = 10;
