@@ -60,8 +60,8 @@ import picocli.CommandLine.Parameters;
                   parasift train articles.csv -o articles.psm --report articles.html
                   parasift train paragraphs.csv --drop-label junk -o cleaner.psm
                   parasift train corrections.csv -m articles.psm -o corrected.psm
-                  parasift train topics-of-articles.csv -m built-in -o filter.psm
-              parasift train tags.csv --multi-label -o tags.psm""")
+                  parasift train relevance.csv -m built-in -o filter.psm
+                  parasift train tags.csv --multi-label -o tags.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS =

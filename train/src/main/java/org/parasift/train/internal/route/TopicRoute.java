@@ -11,6 +11,7 @@ import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.tuning.TopicCounts;
 
 /** Corrects the topic filter by labels on whole articles. The paragraph model stays as it is, so there is nothing to select. */
 record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
@@ -28,6 +29,9 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
         }
         progress.step("correcting the topic filter", 1, STEPS);
         Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);
+        if (TopicCounts.of(model.manifest()).isEmpty()) {
+            CorpusChecks.trainable(corpus); // the rows are only boilerplate, which teaches nothing without the story
+        }
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.put("base", base.name());
         manifest.put("seed", Long.toString(options.seed()));
