@@ -4,7 +4,10 @@ package org.parasift.classify;
 public enum Basis {
     /** The model's score for the paragraph. */
     PARAGRAPH,
-    /** The article's topic alone: {@link Model#anySubject()} would not drop the paragraph, or not mark it for review. */
+    /**
+     * The article's topic alone: {@link Model#anySubject()} would not drop the paragraph, not mark it for review, or not
+     * label it spam.
+     */
     SUBJECT,
     /** None: the model was not trained on the text's language or script, so the paragraph is marked for review. */
     UNKNOWN_LANGUAGE,

@@ -73,6 +73,7 @@ final class HandSetPass {
                         Optional.empty(),
                         List.of("fr"),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty())));
     }
 

@@ -11,6 +11,7 @@ import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.template.PageTuning;
+import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
@@ -41,13 +42,14 @@ public record NetworkParts(
     }
 
     private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
-        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD").noneMatch(file::has)) {
+        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD", "OFFT").noneMatch(file::has)) {
             return null;
         }
         Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
         Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
         Optional<WordingModel> wording = file.optional("WORD", WordingModel::read);
-        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording));
+        Optional<OffTopicModel> offTopic = file.optional("OFFT", OffTopicModel::read);
+        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording, offTopic));
     }
 
     void write(ModelWriter out) throws IOException {
@@ -56,6 +58,7 @@ public record NetworkParts(
             out.optional("UNRT", unrelated.tuning(), UnrelatedTuning::write);
             out.optional("UNRO", unrelated.otherLanguages(), Regressions::write);
             out.optional("WORD", unrelated.wording(), WordingModel::write);
+            out.optional("OFFT", unrelated.offTopic(), OffTopicModel::write);
         }
         out.optional("SNGL", Optional.ofNullable(singleTexts), SingleTextModel::write);
         out.optional("PAGE", Optional.ofNullable(pageTuning), PageTuning::write);
@@ -66,6 +69,9 @@ public record NetworkParts(
 
     /** Returns the oldest format version that has a network with these parts. */
     int formatVersion() {
+        if (hasOffTopic()) {
+            return 11;
+        }
         if (unrelated != null && unrelated.wording().isPresent()) {
             return 10;
         }
@@ -93,6 +99,15 @@ public record NetworkParts(
         return unrelated != null && settings.removesUnrelated();
     }
 
+    /** Returns whether there is a score that labels off-topic paragraphs without removing them. */
+    public boolean hasOffTopic() {
+        return unrelated != null && unrelated.offTopic().isPresent();
+    }
+
+    public NetworkParts withoutOffTopic() {
+        return unrelated == null ? this : withUnrelated(unrelated.withOffTopic(Optional.empty()));
+    }
+
     public NetworkParts withUnrelated(@Nullable UnrelatedModel other) {
         return new NetworkParts(other, singleTexts, pageTuning, settings);
     }
@@ -106,10 +121,11 @@ public record NetworkParts(
         return withUnrelated(Objects.requireNonNull(unrelated, "unrelated").fineTuned(tuning));
     }
 
-    /** Adds a regression for single texts to any earlier one. */
+    /** Adds a regression for single texts to any earlier one. The user's labels then replace the score for off-topic paragraphs. */
     public NetworkParts plus(SingleTextModel further) {
         return new NetworkParts(
-                unrelated, singleTexts == null ? further : singleTexts.plus(further), pageTuning, settings);
+                        unrelated, singleTexts == null ? further : singleTexts.plus(further), pageTuning, settings)
+                .withoutOffTopic();
     }
 
     /** Adds the lines that the model was fine-tuned on to any earlier ones. */

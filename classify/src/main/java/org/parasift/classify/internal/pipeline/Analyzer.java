@@ -44,7 +44,8 @@ public final class Analyzer implements ArticleAnalyzer {
     public Analyzer(PassFactory factory, CompiledModel model) {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
-        this.passes = factory.passes(model, scorer);
+        Passes deciding = factory.passes(model, scorer);
+        this.passes = model.offTopicPass(scorer).map(deciding::endingWith).orElse(deciding);
         this.unrelated = model.unrelatedPass(scorer);
         this.taughtBlocks = model.pageTuning()
                 .<Pass>map(lines -> new TaughtBlockPass(model, lines, () -> new Analyzer(factory, model)))

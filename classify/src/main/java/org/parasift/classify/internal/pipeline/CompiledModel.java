@@ -18,6 +18,7 @@ import org.parasift.classify.internal.parts.topic.TopicClassifier;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.pipeline.pass.LanguagePass;
+import org.parasift.classify.internal.pipeline.pass.OffTopicPass;
 import org.parasift.classify.internal.pipeline.pass.SingleParagraphPass;
 import org.parasift.classify.internal.pipeline.pass.SingleTextPass;
 import org.parasift.classify.internal.pipeline.pass.SpamFreeStory;
@@ -144,6 +145,14 @@ public record CompiledModel(
         return unrelated
                 .filter(model -> settings.removesUnrelated())
                 .map(model -> new SingleParagraphPass(scorer, model, language.orElseThrow(), topicPolicy, settings));
+    }
+
+    /** Creates the pass that labels an off-topic paragraph without an article, if the model uses one. */
+    Optional<Pass> offTopicPass(TextModelScorer scorer) {
+        return unrelated
+                .filter(model -> settings.removesUnrelated())
+                .flatMap(UnrelatedModel::offTopic)
+                .map(model -> new OffTopicPass(scorer, model, vectors()));
     }
 
     private SubwordVectors vectors() {

@@ -76,6 +76,14 @@ public record Passes(
         return withScoring(table -> (table.isOtherLanguage() ? other : scoring).run(table));
     }
 
+    /** Returns the same passes with a further one that runs when all decisions are final. */
+    Passes endingWith(Pass last) {
+        return new Passes(layout, language, scoring, topic, rescoring, decision, templates, table -> {
+            lines.run(table);
+            last.run(table);
+        });
+    }
+
     private Passes withScoring(Pass other) {
         return new Passes(layout, language, other, topic, rescoring, decision, templates, lines);
     }

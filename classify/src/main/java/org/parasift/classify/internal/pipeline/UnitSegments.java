@@ -9,6 +9,7 @@ import org.parasift.classify.internal.parts.layout.SourceRange.Role;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.pipeline.score.OffTopicScorer;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 import org.parasift.classify.internal.pipeline.unit.Unit;
@@ -85,8 +86,11 @@ public record UnitSegments(UnitReader reader) implements SegmentFinder {
                 && layout.segments().get(range.unit()).start() > 0;
     }
 
+    /** A label for the topic of a whole paragraph does not divide it. */
     private static boolean isStory(Unit unit) {
-        return unit.decision != Decision.DROP && unit.prediction.spamProbability() < SUSPECTED;
+        return unit.decision != Decision.DROP
+                && (unit.prediction.spamProbability() < SUSPECTED
+                        || unit.prediction.scores().scorer() instanceof OffTopicScorer);
     }
 
     @Override

@@ -140,6 +140,8 @@ class BuiltInTest {
                 "unrelated-paragraphs.jsonl",
                 "pitches.jsonl.xz",
                 "pitches.jsonl",
+                "everyday.txt",
+                "neutral.txt",
                 "languages/drawn/more-pool.csv",
                 "languages/drawn/multi-pool.csv",
                 "languages/drawn/text-multi.csv",

@@ -1,15 +1,19 @@
 package org.parasift.train.internal.eval;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.metrics.Baselines;
@@ -38,11 +42,31 @@ public final class Predictions {
         List<Prediction> atZero =
                 Prediction.of(ParagraphClassifier.of(dropsAll), model.labels(), examples(predictions));
         List<Prediction> merged = new ArrayList<>();
-        for (Prediction row : predictions) {
+        for (Prediction row : withRemovalProbabilities(model, predictions)) {
             boolean dropped = row.decision(model.labels(), model.policy()) == Decision.DROP;
             Decision harshest =
                     dropped ? Decision.DROP : atZero.get(merged.size()).harshestAllowed();
             merged.add(new Prediction(row.example(), row.label(), row.probabilities(), row.mildestAllowed(), harshest));
+        }
+        return merged;
+    }
+
+    /** The score for an off-topic paragraph raises its probability, but no threshold applies to that score. */
+    private static List<Prediction> withRemovalProbabilities(Model model, List<Prediction> predictions) {
+        ModelImpl own = ModelImpl.of(model);
+        if (!own.engine().networkParts().hasOffTopic()) {
+            return predictions;
+        }
+        Predicate<Prediction> isReviewed = row -> row.decision(model.labels(), model.policy()) == Decision.REVIEW;
+        Iterator<Prediction> rescored = Prediction.of(
+                        ParagraphClassifier.of(own.withNetworkParts(NetworkParts::withoutOffTopic)),
+                        model.labels(),
+                        examples(predictions.stream().filter(isReviewed).toList()))
+                .iterator();
+        List<Prediction> merged = new ArrayList<>();
+        for (Prediction row : predictions) {
+            Prediction source = isReviewed.test(row) ? rescored.next() : row;
+            merged.add(withOutput(source, row.label(), source.probabilities()));
         }
         return merged;
     }

@@ -17,6 +17,7 @@ import org.parasift.features.internal.page.AnalyzedPage;
  * @param languages the languages besides English in whose articles the model applies
  * @param tuning what it has learned from a user's labels, for paragraphs in articles
  * @param wording finds pitches, and replaces the English regressions for single paragraphs; formats 8 and 9 have none
+ * @param offTopic labels single paragraphs that are not about geopolitics; formats 8 to 10 have none
  */
 public record UnrelatedModel(
         ContentWeights content,
@@ -24,7 +25,8 @@ public record UnrelatedModel(
         Optional<Regressions> otherLanguages,
         List<String> languages,
         Optional<UnrelatedTuning> tuning,
-        Optional<WordingModel> wording) {
+        Optional<WordingModel> wording,
+        Optional<OffTopicModel> offTopic) {
 
     public UnrelatedModel {
         languages = List.copyOf(languages);
@@ -33,13 +35,14 @@ public record UnrelatedModel(
     /** Returns whether all weights fit a vocabulary and its vectors. */
     public boolean matches(SubwordVectors vectors) {
         return content.matches(vectors)
-                && tuning.map(own -> own.matches(vectors)).orElse(true);
+                && tuning.map(own -> own.matches(vectors)).orElse(true)
+                && offTopic.map(own -> own.matches(vectors)).orElse(true);
     }
 
     /** Returns a copy that adds a correction to any that this model has. */
     public UnrelatedModel fineTuned(UnrelatedTuning further) {
         UnrelatedTuning sum = tuning.map(own -> own.plus(further)).orElse(further);
-        return new UnrelatedModel(content, english, otherLanguages, languages, Optional.of(sum), wording);
+        return new UnrelatedModel(content, english, otherLanguages, languages, Optional.of(sum), wording, offTopic);
     }
 
     /** Returns what fine-tuning adds to the log-odds of each paragraph of a story. */
@@ -67,7 +70,12 @@ public record UnrelatedModel(
 
     /** Returns a copy with a part that reads word pairs. */
     public UnrelatedModel withWording(WordingModel added) {
-        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, Optional.of(added));
+        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, Optional.of(added), offTopic);
+    }
+
+    /** Returns a copy with another part for off-topic paragraphs, or with none. */
+    public UnrelatedModel withOffTopic(Optional<OffTopicModel> other) {
+        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, wording, other);
     }
 
     /** Splits the scores of the paragraph that was read last into its words and word pairs. */
@@ -91,7 +99,8 @@ public record UnrelatedModel(
                 otherLanguages.map(Regressions::withoutTopic),
                 languages,
                 tuning,
-                wording.map(WordingModel::withoutTopic));
+                wording.map(WordingModel::withoutTopic),
+                Optional.empty());
     }
 
     /** Writes everything but the optional parts, which have their own sections. */
@@ -105,13 +114,15 @@ public record UnrelatedModel(
             ModelReader from,
             Optional<Regressions> otherLanguages,
             Optional<UnrelatedTuning> tuning,
-            Optional<WordingModel> wording) {
+            Optional<WordingModel> wording,
+            Optional<OffTopicModel> offTopic) {
         return new UnrelatedModel(
                 ContentWeights.read(from),
                 Regressions.read(from),
                 otherLanguages,
                 from.readTexts("languages"),
                 tuning,
-                wording);
+                wording,
+                offTopic);
     }
 }

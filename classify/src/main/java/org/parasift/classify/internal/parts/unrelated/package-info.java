@@ -4,7 +4,8 @@
  * <p>Start with {@link org.parasift.classify.internal.parts.unrelated.UnrelatedModel}. Its {@code ContentWeights} score what the
  * {@code ParagraphWords} say. {@code StoryInputs} compares a paragraph with its article, and a {@code Regression} turns the
  * resulting {@code Inputs} into the log-odds of spam. The {@code WordingModel} does the same for English
- * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}.
+ * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}. The {@code OffTopicModel}
+ * reads both the words and the pairs of a paragraph without an article.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.unrelated;
