@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
         name = "topic",
         header = "Measures how well the topic model separates geopolitics from other news.",
         description =
-                "Counts the articles that are dropped, marked for review and kept, by section, threshold and language."
+                "Counts the articles that are dropped, marked for review and kept, by section, threshold and language,"
+                        + " and the single paragraphs that are labelled spam."
                         + " Prints the report and writes topic.md, topic.json and topic.html.",
         footer = {
             "  parasift bench topic --data DIR",

@@ -19,7 +19,8 @@ public enum Stage {
     DATA("data"),
     SEGMENTS(DATA, "seed", "folds", "other-languages", "segments"),
     NETWORK(DATA, "seed", "word-vectors", "second-stage", "other-languages", "calibration", "network"),
-    UNRELATED_PARAGRAPHS(NETWORK, "topic", "unrelated", "passes");
+    UNRELATED_PARAGRAPHS(NETWORK, "topic", "unrelated", "passes"),
+    OFF_TOPIC_PARAGRAPHS(UNRELATED_PARAGRAPHS, "off-topic");
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     private final List<String> sections;

@@ -20,6 +20,8 @@ import org.parasift.builder.segments.SegmenterTraining;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
+import org.parasift.builder.unrelated.OffTopicData;
+import org.parasift.builder.unrelated.OffTopicTraining;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -56,7 +58,7 @@ final class BuiltInStages {
         StageParts identifier = identifier();
         Model network = network(identifier).model();
         reportScores(network);
-        Model model = new UnrelatedStage(files, labels, settings, cache).addTo(withTopic(network, topic));
+        Model model = withOffTopic(new UnrelatedStage(files, labels, settings, cache).addTo(withTopic(network, topic)));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());
@@ -82,6 +84,17 @@ final class BuiltInStages {
 
     private static Model withTopic(Model model, StageParts topic) {
         return ModelImpl.of(model).withNewsTopic(topic.parts().topicModel().orElseThrow());
+    }
+
+    private Model withOffTopic(Model model) throws IOException {
+        Map<String, String> key = new TreeMap<>(files.hashes());
+        key.put("model", StageCodecs.hash(model));
+        return Stage.OFF_TOPIC_PARAGRAPHS.run(cache, settings, key, StageCodecs.MODEL, own -> {
+            TopicData topics = TopicData.training(files.dataFolder(), files.labelFolder(), own);
+            OffTopicData data = OffTopicData.read(topics.articles(), files.labelFolder(), own);
+            files.requireUnchanged();
+            return OffTopicTraining.addTo(model, data, own);
+        });
     }
 
     private StageParts topic() throws IOException {

@@ -39,7 +39,7 @@ public final class UnrelatedData {
     private static final String PARAGRAPHS = "unrelated/paragraphs.jsonl.xz";
 
     /** Model-written texts, relative to the label folder. */
-    private static final List<String> WRITTEN =
+    static final List<String> WRITTEN =
             List.of("synthetic/unrelated-articles.jsonl", "synthetic/unrelated-paragraphs.jsonl");
 
     // The files that train only the word pairs: real pitches, and model-written ones with story that resembles them.

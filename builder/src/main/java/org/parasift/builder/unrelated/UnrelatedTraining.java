@@ -109,7 +109,8 @@ public final class UnrelatedTraining {
                 settings.list("unrelated.languages"),
                 Optional.empty(),
                 Optional.of(new WordingTraining(classifier, vectors, settings)
-                        .fit(data.wordingTexts(), withoutFold, manifest)));
+                        .fit(data.wordingTexts(), withoutFold, manifest)),
+                Optional.empty());
     }
 
     /** Only English has enough real spam. In other languages, a regression would learn to recognize model-written text. */

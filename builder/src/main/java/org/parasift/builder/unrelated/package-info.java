@@ -5,6 +5,9 @@
  * {@code Text}, and {@code ContentTraining} fits the word weights. {@code Insertions} then generates the articles from which a
  * {@code RegressionTraining} learns what is out of place. {@code WordingTraining} and {@code PairTraining} do the same
  * for the English word pairs, on the texts of {@code WordingTexts}.
+ *
+ * <p>{@link org.parasift.builder.unrelated.OffTopicTraining} then adds the score for single paragraphs that are not about
+ * geopolitics, from {@code OffTopicData} and generated {@code Gibberish}.
  */
 @NullMarked
 package org.parasift.builder.unrelated;

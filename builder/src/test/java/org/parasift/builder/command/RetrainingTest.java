@@ -84,7 +84,8 @@ class RetrainingTest {
     @Test
     @Tag("ci")
     void allStagesTogetherGiveAWorkingModel() throws IOException {
-        assertThat(computed(first)).isEqualTo("topic model, language identifier, network, unrelated paragraphs");
+        assertThat(computed(first))
+                .isEqualTo("topic model, language identifier, network, unrelated paragraphs, off topic paragraphs");
         assertThat(first.err())
                 .contains("held-out sites, english articles: spam F1")
                 .doesNotContain("these settings");
@@ -92,6 +93,7 @@ class RetrainingTest {
         assertThat(model.trees()).isEmpty();
         assertThat(model.judgesSubject()).isTrue();
         assertThat(model.removesUnrelated()).isTrue();
+        assertThat(model.engine().networkParts().hasOffTopic()).isTrue();
         assertCleans(model);
     }
 
@@ -107,7 +109,7 @@ class RetrainingTest {
     void theSegmenterIsRetrainedOnRequest() throws IOException {
         assumeXGBoost();
         String setting = "segments.retrain = true\nfolds = 2\nsegments.joins.rounds = 5";
-        assertRepeats(setting, "segments, network, unrelated paragraphs");
+        assertRepeats(setting, "segments, network, unrelated paragraphs, off topic paragraphs");
         assertCleans(ModelFile.read(output()));
         assertThat(computed(train(shared, output(), setting, "--cache", cache())))
                 .isEmpty();
@@ -138,10 +140,11 @@ class RetrainingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            topic.words.cost = 2                 | topic model, unrelated paragraphs
-            language-id.characters.cost = 2      | language identifier, network, unrelated paragraphs
-            calibration.review-threshold = 0.1   | network, unrelated paragraphs
-            unrelated.content.cost = 7           | unrelated paragraphs
+            topic.words.cost = 2                 | topic model, unrelated paragraphs, off topic paragraphs
+            language-id.characters.cost = 2      | language identifier, network, unrelated paragraphs, off topic paragraphs
+            calibration.review-threshold = 0.1   | network, unrelated paragraphs, off topic paragraphs
+            unrelated.content.cost = 7           | unrelated paragraphs, off topic paragraphs
+            off-topic.everyday.cost = 7          | off topic paragraphs
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);
@@ -165,7 +168,7 @@ class RetrainingTest {
         String setting = "network.lambda = 0.1";
         Path uncached = folder.resolve("uncached.psm");
         assertThat(computed(train(shared, output(), setting, "--cache", cache())))
-                .isEqualTo("network, unrelated paragraphs");
+                .isEqualTo("network, unrelated paragraphs, off topic paragraphs");
         assertThat(computed(train(shared, uncached, setting))).isEqualTo(computed(first));
         assertThat(output()).hasSameBinaryContentAs(uncached);
     }

@@ -66,6 +66,7 @@ public final class TopicRun {
     private static final Pattern KEYWORD =
             Pattern.compile("\\b(?!(?:war|coup)(?!s?\\b))(?:" + KEYWORDS.replace(", ", "|") + ")");
 
+    private final Model model;
     private final ArticleCleaner cleaner;
 
     /**
@@ -77,6 +78,7 @@ public final class TopicRun {
         if (ModelImpl.of(model).topicModel().isEmpty()) {
             throw new BenchException("the model has no topic model (expected one made by train --shipped)");
         }
+        this.model = model;
         this.cleaner = ArticleCleaner.of(ParagraphClassifier.of(model));
     }
 
@@ -109,7 +111,8 @@ public final class TopicRun {
                 byInput(results),
                 bySet(multilingual, classify(TopicDraw.MISSED.read(second))),
                 byLanguage(multilingual.values().stream().flatMap(List::stream).toList()),
-                Translations.compare(data.resolve(TRANSLATIONS), text -> topic("", text), hashes));
+                Translations.compare(data.resolve(TRANSLATIONS), text -> topic("", text), hashes),
+                SingleParagraphs.measure(model, test, development, labels, hashes));
         List<Topic> other = topics(tested, TopicLabel.OTHER);
         List<Topic> geopolitics = topics(tested, TopicLabel.GEOPOLITICS);
         String input = tested.size() + " test and " + results.size() + " development articles, model-labelled";

@@ -87,6 +87,8 @@ class TopicRunTest {
                                 "match",
                                 "Ο επιθετικός και ο τερματοφύλακας κέρδισαν το πρωτάθλημα. ".repeat(3))));
 
+        Files.writeString(data.resolve(SingleParagraphs.WRITTEN), "story\t" + WAR + "\nsport\t" + SPORT + "\n");
+
         ScoreReport report = new TopicRun(model()).run(data, data);
 
         assertThat(rows(report.tables().get(0)))
@@ -101,6 +103,8 @@ class TopicRunTest {
                 .contains("multi-dev-2 0 0 0 0 0 0", "multi-dev-2, missed 1 1 0 0 0 0", "sites-dev 0 0 1 1 0 0");
         assertThat(rows(report.tables().get(7))).containsExactly("ru 0 0 1 1 1 1", "all 0 0 1 1 1 1");
         assertThat(rows(report.tables().get(8))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
+        assertThat(rows(report.tables().get(9)))
+                .contains("development other 1 1 1 1", "written story 1 0 0 0", "written sport 1 1 1 1");
         assertThat(report.finding()).contains("1 of 1 off-topic articles and 0 of 1 geopolitics");
     }
 
