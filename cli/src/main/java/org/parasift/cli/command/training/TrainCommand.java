@@ -47,8 +47,7 @@ import picocli.CommandLine.Parameters;
                 "For articles or single paragraphs labelled on-topic and spam, or with any two labels and --drop-label,"
                         + " fine-tunes the built-in model, and compares it with a model from scratch by cross-validation."
                         + " It writes nothing if the result is clearly worse than the starting model."
-                        + " Articles whose paragraphs are all spam, or with -m whole articles labelled on-topic and off-topic,"
-                        + " correct the topic filter."
+                        + " Labels on whole articles correct the topic filter."
                         + " Other labels are trained from scratch,"
                         + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
         footer = """

@@ -92,7 +92,10 @@ class NextStepsTest {
 
     @Test
     void articlesWithOnlySpamLabelsNeedStoryLabelsToo() throws IOException {
-        assertThat(train(notices("spam", "spam", "Offer %d")).err()).contains("also label the story paragraphs");
+        assertThat(train(notices("", "spam", "Offer %d")).err()).contains("also label the story paragraphs");
+        Path menu = Files.writeString(
+                folder.resolve("menu.csv"), "article,paragraph,label,kind,text\na,0,spam,promo,Subscribe\n");
+        assertThat(train(menu).err()).contains("also label the story paragraphs");
     }
 
     @Test
