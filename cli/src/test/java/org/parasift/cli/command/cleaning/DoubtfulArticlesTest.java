@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,19 @@ class DoubtfulArticlesTest {
                 .hasSize(Integer.parseInt(counts.group(2)) - spared)
                 .allMatch(line -> line.contains("\"topic\": \"review\""));
         assertThat(second.err()).contains(counts.group(1) + " sure, 0 doubtful").doesNotContain("to drop the doubtful");
+    }
+
+    @Test
+    void theThresholdDoesNotChangeTheProbabilityOfAStoryThatEndsOnTopic() {
+        StringBuilder story = new StringBuilder();
+        for (int i = 0; i < 11; i++) {
+            story.append("In round " + i + ": " + (i < 8 ? FOOTBALL : TALKS).replace('\n', ' ') + "\n");
+        }
+        List<String> probabilities = Stream.of(LOW, "--topic-threshold=0.25", "--topic-threshold=0.7")
+                .map(option -> clean(table(story.toString()), option).out())
+                .map(record -> record.substring(record.indexOf("topic_probability")))
+                .toList();
+        assertThat(probabilities).containsOnly(probabilities.get(0));
     }
 
     @Test

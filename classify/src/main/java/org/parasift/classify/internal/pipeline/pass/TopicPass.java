@@ -7,7 +7,6 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.Topic;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.segmenter.Segment;
@@ -43,6 +42,9 @@ public final class TopicPass implements Pass {
 
     /** The characters at the end of a story that get a topic estimate of their own. */
     private static final int ENDING = 800;
+
+    /** The default threshold of the built-in filter. */
+    private static final double ENDING_LIMIT = 0.25;
 
     private final TopicClassifier classifier;
     private final boolean readsEnding;
@@ -95,7 +97,7 @@ public final class TopicPass implements Pass {
             if (topic.isUnlikely() && table.layout() != null && !table.isAllStory()) {
                 reviseIfIndistinct(table);
             }
-            if (readsEnding && topic.status() == Topic.Status.OFF_TOPIC) {
+            if (readsEnding && topic.probability() < endingLimit()) {
                 reviseByEnding(table);
             }
             if (spamFree.isPresent() && table.size() > 1 && mayBeHiddenBySpam()) {
@@ -110,6 +112,14 @@ public final class TopicPass implements Pass {
         } else {
             table.setTopic(ArticleTopic.NONE);
         }
+    }
+
+    /**
+     * Returns the probability below which the ending is read. It does not follow the threshold, so that another threshold
+     * leaves every probability as it is, and drops exactly the articles below it.
+     */
+    private double endingLimit() {
+        return classifier.review() > 0.5 ? ENDING_LIMIT : classifier.review();
     }
 
     private double bonusForHardNews(UnitTable table) {
