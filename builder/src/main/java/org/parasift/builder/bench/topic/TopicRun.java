@@ -104,6 +104,7 @@ public final class TopicRun {
         List<Result> tested = classify(test);
         List<Table> tables = List.of(
                 testSet(tested),
+                purity(tested),
                 byLabel(results),
                 bySection(results),
                 byThreshold(results),
@@ -152,6 +153,31 @@ public final class TopicRun {
                 + KEYWORDS + ". Intervals are exact binomial 95% intervals.";
         return new Table("Test set", text, "Label | System | Articles | Dropped | Fraction dropped", rows)
                 .withChart("Fraction dropped", "Fraction dropped", "System", "Label");
+    }
+
+    private static Table purity(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (boolean keepsDoubtful : List.of(true, false)) {
+            List<Result> kept = results.stream()
+                    .filter(result -> result.topic().status() != Topic.Status.OFF_TOPIC)
+                    .filter(result -> keepsDoubtful || result.topic().status() != Topic.Status.REVIEW)
+                    .toList();
+            int geopolitics = topics(kept, TopicLabel.GEOPOLITICS).size();
+            int other = topics(kept, TopicLabel.OTHER).size();
+            int relevant = topics(results, TopicLabel.GEOPOLITICS).size();
+            rows.add(List.of(
+                    keepsDoubtful ? "sure and doubtful" : "sure",
+                    kept.size(),
+                    geopolitics,
+                    kept.size() - geopolitics - other,
+                    other,
+                    Estimate.binomial(other, kept.size()),
+                    Estimate.binomial(relevant - geopolitics, relevant)));
+        }
+        String text = "The articles of the test set that are kept by default, and with the review threshold as"
+                + " `--topic-threshold`.";
+        String columns = "Kept | Articles | Geopolitics | Borderline | Other | Fraction other | Geopolitics lost";
+        return new Table("Purity", text, columns, rows);
     }
 
     private static int withFewerKeywords(List<Result> results, TopicLabel label, int required) {
