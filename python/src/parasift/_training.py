@@ -75,7 +75,7 @@ class TrainedTopic:
 
     Attributes:
         path: The model file.
-        summary: How many articles of each kind the filter got right in cross-validation.
+        summary: The recall that the filter aims at, and its cross-validated errors at several thresholds.
     """
 
     path: Path
@@ -182,12 +182,12 @@ def train_topic(
     """Trains a model that keeps articles on your own topic instead of geopolitics, and still removes boilerplate.
 
     Args:
-        texts: Whole articles: at least five on the topic and five on others, and better twenty of each.
+        texts: Whole articles: at least five on the topic and five on others, and better forty of each.
         labels: For each article, whether it is on the topic, or a label to compare with the topic.
         output: The model file to write.
         topic: The name of the topic and, unless the labels are True or False, the label of its articles.
         titles: The titles of the articles.
-        recall: The fraction of on-topic articles to aim to keep; 0.99 by default.
+        recall: The fraction of on-topic articles to aim to keep; by default, the most that the examples support.
         model: The model that removes the boilerplate; the built-in one by default.
         vectors: A word2vec or fastText text file to use instead of the built-in vectors.
         seed: The random seed; 1 by default.
