@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.text.Chars;
 
@@ -16,7 +17,7 @@ import org.parasift.features.internal.text.Chars;
  * the ministry said.[SENATOR SLAMS PENTAGON OVER DELAYED DRONE CONTRACT]The army accuses
  * </pre>
  *
- * <p>Capitals are no headline if they are quoted, are part of a sentence, or end like a sentence, a dateline or a speaker's
+ * <p>Capitals are no headline if they are quoted, are part of a sentence, are numbered, or end like a sentence, a dateline or a speaker's
  * name. A word that may start the next sentence is left to it.
  */
 final class CapitalRuns {
@@ -37,6 +38,10 @@ final class CapitalRuns {
 
     /** The most characters of a stretch that may belong to the sentence before it, as in {@code via REUTERS)}, or after it. */
     private static final int LONGEST_TAIL = 24;
+
+    /** The numbering of a section, as in a treaty or a communiqué. */
+    private static final Pattern NUMBERED = Pattern.compile(
+            "(?:[IVX]+|[A-H]|\\d{1,2}(?:\\.\\d{1,2})?)[.)] |(?:ANNEX|ARTICLE|CHAPTER|PART|SECTION) (?:\\d+|[IVX]+)\\b");
 
     private static final String OPENING_MARKS = "\"“'‘";
     private static final String LAST_SIGNS = "\"”'’%?";
@@ -92,7 +97,9 @@ final class CapitalRuns {
         if (words < 2 || isQuoted(start, end)) {
             return;
         }
-        if (words < FEWEST_WORDS || text.charAt(end - 1) == '?') {
+        if (words < FEWEST_WORDS
+                || text.charAt(end - 1) == '?'
+                || NUMBERED.matcher(text).region(start, end).lookingAt()) {
             subheadings++;
         } else {
             runs.add(new Run(start, end));

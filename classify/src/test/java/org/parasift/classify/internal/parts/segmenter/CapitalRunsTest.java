@@ -37,6 +37,13 @@ class CapitalRunsTest {
         he said.{@} DEALFBI Director Ames left.
         he said.{@} AND DEALNGOs left.
         he said.{@}“BIG NEWS: The army left.”
+        he said. {5 TIMES THAT @} The army left.
+        we agree. II. @ We will leave.
+        we agree. 2. @ We will leave.
+        we agree. 2.1. @ We will leave.
+        we agree. B) @ We will leave.
+        we agree. ARTICLE 5 @ The parties will leave.
+        we agree. ANNEX IV: @ The parties will leave.
         he wrote: "@" and left.
         he wrote. "@" The army left.
         he wrote. '@' The army left.
