@@ -231,4 +231,21 @@ class TopicCorrectionTest {
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("call Training.startFrom to correct the topic filter");
     }
+
+    @Test
+    void theLabelsMayHaveAnySpelling() {
+        Model model = Training.of(List.of(FOOTBALL, SANCTIONS), List.of("On_Topic", "Off topic"))
+                .startFrom(BUILT_IN)
+                .run()
+                .model();
+        assertThat(cleaned(model, FOOTBALL)).isEqualTo(FOOTBALL);
+        assertThat(cleaned(model, SANCTIONS)).isEmpty();
+    }
+
+    @Test
+    void otherLabelsAreToldHowToCorrectTheFilter() {
+        Training training = Training.of(List.of(FOOTBALL, SANCTIONS), List.of("relevant", "irrelevant"));
+        assertThatThrownBy(() -> training.startFrom(BUILT_IN).run())
+                .hasMessageContaining("to correct the topic filter, on-topic and off-topic");
+    }
 }

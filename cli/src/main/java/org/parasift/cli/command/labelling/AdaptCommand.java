@@ -26,6 +26,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.adapt.Adaptation;
 import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.result.TrainingOutput;
@@ -56,7 +57,8 @@ public final class AdaptCommand extends BaseCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "LABELS.csv",
-            description = "Labelled articles from the site, with the columns article, paragraph, label and text.")
+            description = "Labelled articles from the site, with the columns article, paragraph, label and text."
+                    + " Whole articles labelled on-topic or off-topic, one per row, correct the topic filter.")
     private @Nullable Path labels;
 
     @Option(
@@ -102,6 +104,10 @@ public final class AdaptCommand extends BaseCommand {
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
         Corpus given = labels == null ? Corpus.EMPTY : columns.read(console, labels);
+        if (given.standalone() && ArticleLabels.nameTopics(given)) {
+            correctFilter(read, crawl, given, to);
+            return;
+        }
         CorpusChecks.requireArticles(given);
         Model start = model.forLabels(read, given, console);
         Corpus spelled = given.spelledLike(start.labels());
@@ -113,10 +119,9 @@ public final class AdaptCommand extends BaseCommand {
                 ? CleaningLabels.of(read)
                 : CleaningLabels.of(start);
         Model old = CleaningLabels.STANDARD.named(start);
-        SiteAdapter site = new SiteAdapter(
-                old, articles, crawl.stream().map(UnlabelledArticle::site).toList());
+        SiteAdapter site = adapter(old, crawl);
         Adaptation adapted = Adaptation.of(site, labelled, seed);
-        StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
+        StringBuilder text = new StringBuilder(text(articles.size(), labelled, adapted));
         List<String> known = TrainedOn.leaked(ParagraphClassifier.of(old), labelled);
         Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed);
         effect.ifPresentOrElse(
@@ -139,19 +144,45 @@ public final class AdaptCommand extends BaseCommand {
             text.append("wrote     nothing: the model ").append(objection.get()).append(" (--anyway writes it)\n");
             exitCode = ExitCode.BAD_INPUT;
         } else {
-            ModelOption.write(console, names.named(adapted.model()), to);
-            text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
-            text.append(toOut ? "" : TrainingText.nextCommand("clean", to));
+            text.append(write(names.named(adapted.model()), to));
         }
         console.describe(names.inReport(text.toString()), toOut);
     }
 
-    private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {
+    /** Labels on whole articles leave the paragraph model as it is, so only the filter is cross-validated. */
+    private void correctFilter(Model read, List<UnlabelledArticle> crawl, Corpus labelled, Path to) throws IOException {
+        if (!read.judgesSubject()) {
+            throw ArticleLabels.withoutFilter(labelled, model.shown());
+        }
+        Adaptation adapted = Adaptation.of(adapter(CleaningLabels.STANDARD.named(read), crawl), labelled, seed);
+        String written = write(CleaningLabels.of(read).named(adapted.model()), to);
+        console.describe(text(crawl.size(), labelled, adapted) + written, OptionValues.isDash(to));
+    }
+
+    private static SiteAdapter adapter(Model start, List<UnlabelledArticle> crawl) {
+        return new SiteAdapter(
+                start,
+                crawl.stream().map(UnlabelledArticle::article).toList(),
+                crawl.stream().map(UnlabelledArticle::site).toList());
+    }
+
+    /** Writes the model, and returns the lines that say so. */
+    private String write(Model adapted, Path to) throws IOException {
+        ModelOption.write(console, adapted, to);
+        return OptionValues.isDash(to)
+                ? "wrote     standard output\n"
+                : "wrote     " + to + "\n" + TrainingText.nextCommand("clean", to);
+    }
+
+    private String text(int unlabelled, Corpus labelled, Adaptation adapted) {
+        String rows = labelled.standalone()
+                ? NumberFormats.count(labelled.counted().size(), "labelled article")
+                : NumberFormats.count(labelled.counted().size(), "labelled paragraph") + " of "
+                        + NumberFormats.count(labelled.articles().size(), "article");
         return "model     " + model.shown() + "\n"
-                + "learned   " + NumberFormats.count(labelled.counted().size(), "labelled paragraph") + " of "
-                + NumberFormats.count(labelled.articles().size(), "article") + "; "
+                + "learned   " + rows + "; "
                 + NumberFormats.count(adapted.recurring(), "recurring line") + " in "
-                + NumberFormats.count(articles.size(), "unlabelled article") + "\n"
+                + NumberFormats.count(unlabelled, "unlabelled article") + "\n"
                 + TrainingText.fineTuning(adapted.model())
                 + "changed   the decision on " + NumberFormats.count(adapted.changed(), "paragraph") + " of "
                 + NumberFormats.grouped(adapted.paragraphs()) + "\n";

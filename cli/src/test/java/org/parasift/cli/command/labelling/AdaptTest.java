@@ -130,6 +130,21 @@ class AdaptTest {
     }
 
     @Test
+    void aTableOfWholeArticlesCorrectsOnlyTheTopicFilter() throws IOException {
+        String football = Stories.offTopic().get(0).text();
+        Path labels = Files.writeString(root.resolve("labels.csv"), "label,text\n" + Csv.line("on-topic", football));
+        Path adapted = root.resolve("site.psm");
+        Path site = site(8);
+        Run run = Run.in(root, "", "adapt", "--unlabelled", site, labels, "-o", adapted);
+        assertThat(run.succeeded().out())
+                .contains("learned   1 labelled article;", "filter corrected for 1 of 1", "1 of 1 before")
+                .doesNotContain("warning");
+        assertThat(Run.in(root, football, "clean", "-", "-m", adapted).out())
+                .contains("The striker")
+                .isEqualTo(Run.in(root, football, "clean", "-", "--any-topic").out());
+    }
+
+    @Test
     void theOriginalModelIsScoredWithItsTopicFilter() throws IOException {
         Path labels = pastimes(7);
         String json = Run.in(root, "", "evaluate", labels, "--json", "-").out();

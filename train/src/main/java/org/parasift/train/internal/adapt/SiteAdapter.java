@@ -70,9 +70,14 @@ public final class SiteAdapter {
         this.recurringLines = new RecurringLines(model, articles, sites);
     }
 
-    /** Adapts the model to the site, and to any articles that are {@code labelled} with the model's labels. */
+    /**
+     * Adapts the model to the site, and to any articles that are {@code labelled} with the model's labels. Standalone texts
+     * are whole articles. They only correct the topic filter, because a relevant article may have boilerplate.
+     */
     public Model adapted(Corpus labelled, long seed) {
-        Model adapted = recurringLines.addTo(tuner(seed).fit(labelled), labelled.counted());
+        Model adapted = labelled.standalone()
+                ? recurringLines.addTo(tuner(seed).fitTopic(labelled), List.of())
+                : recurringLines.addTo(tuner(seed).fit(labelled), labelled.counted());
         TreeMap<String, String> manifest = new TreeMap<>(adapted.manifest());
         manifest.put("adapted.labelled", Integer.toString(labelled.counted().size()));
         manifest.put("adapted.unlabelledArticles", Integer.toString(articles.size()));

@@ -17,6 +17,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.BaseInputs.Extracted;
 import org.parasift.train.internal.fit.Fitter;
@@ -120,7 +121,7 @@ public final class FineTuner {
      * {@code off-topic} mark off-topic articles, and any other a relevant one.
      */
     public Model fitTopic(Corpus corpus) {
-        List<List<Example>> articles = shuffled(corpus.counted()).stream()
+        List<List<Example>> articles = shuffled(ArticleLabels.spelled(corpus).counted()).stream()
                 .map(rows -> corpus.standalone() ? WholeArticles.paragraphs(rows.get(0)) : rows)
                 .map(rows -> rows.stream().map(TopicLabels::standard).toList())
                 .toList();

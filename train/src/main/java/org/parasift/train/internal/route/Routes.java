@@ -82,7 +82,7 @@ public final class Routes {
                     (corpus.standalone() ? "single texts" : "articles") + " labelled "
                             + String.join(", ", corpus.labels()),
                     "the labels on-topic and spam, which " + forTuning.get()
-                            + " requires, or two others and --drop-label");
+                            + " requires, or two others and --drop-label; to correct the topic filter, on-topic and off-topic");
         }
         String cause = corpus.labels().size() > 2
                 ? "there are more than two labels"

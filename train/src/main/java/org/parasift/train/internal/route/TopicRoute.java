@@ -5,6 +5,7 @@ import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.Progress;
@@ -22,10 +23,7 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
     public Outcome.CorrectedFilter train(Progress progress) {
         StartingModel base = options.start().get();
         if (!FineTuner.supports(base.model()) || !base.model().judgesSubject()) {
-            throw CorpusChecks.invalid(
-                    corpus,
-                    "labels on whole articles, but the " + base.name() + " model has no topic filter to correct",
-                    "a model whose filter is on, or labels on the paragraphs of story and spam");
+            throw ArticleLabels.withoutFilter(corpus, base.name());
         }
         progress.step("correcting the topic filter", 1, STEPS);
         Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);
