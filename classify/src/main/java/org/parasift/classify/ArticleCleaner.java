@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
@@ -131,7 +132,7 @@ public final class ArticleCleaner {
     public CleanedArticle clean(ArticleInput input) {
         return input instanceof WebPage page
                 ? clean(page)
-                : rules.clean(classifier.delegate().score(input));
+                : CleaningResult.of(classifier.delegate().score(input), rules);
     }
 
     private ArticleContext withTitleAndSite(Article article) {

@@ -21,7 +21,6 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleAnalysis;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.classifier.ArticleScoring.Dropped;
-import org.parasift.classify.internal.cleaning.CleaningRules.Request;
 import org.parasift.classify.internal.cleaning.HeaderRules.KeptLines;
 import org.parasift.classify.internal.cleaning.Predictions.Entry;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -59,7 +58,42 @@ public final class CleaningResult extends CleanedArticle {
     /** A removed range, and the prediction for the paragraph or segment in it. */
     private record Cut(ParagraphCuts.Span span, Entry entry) {}
 
-    CleaningResult(
+    /** What the user has decided about an article, in place of the topic filter. */
+    private enum Request {
+        NONE,
+        KEEP,
+        DROP
+    }
+
+    /** Cleans an article. */
+    public static CleaningResult of(ArticleScoring given, CleaningRules rules) {
+        if (rules.excluded().test(given.article())) {
+            return of(given, rules, Request.DROP);
+        }
+        String header = given.settings().title() + "\n" + given.header().fields();
+        return rules.exempt().test(given.article(), header)
+                ? of(given.anyTopic(), rules, Request.KEEP)
+                : of(given, rules, Request.NONE);
+    }
+
+    private static CleaningResult of(ArticleScoring scoring, CleaningRules rules, Request request) {
+        ArticleAnalysis analysis = scoring.analysis(rules.wholeLines());
+        ModelImpl model = scoring.model();
+        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
+        Predictions ofBody = Predictions.of(analysis, scoring.body(), rules.phrases(), dropLabels);
+        Predictions predictions = scoring.export()
+                .map(text -> new FieldRules(text, rules.phrases(), dropLabels)
+                        .applyTo(ofBody.in(text, model, !rules.wholeLines())))
+                .orElse(ofBody);
+        return new CleaningResult(
+                scoring,
+                analysis,
+                request == Request.DROP ? predictions.excluded(dropLabels) : predictions,
+                rules,
+                request);
+    }
+
+    private CleaningResult(
             ArticleScoring scoring,
             ArticleAnalysis analysis,
             Predictions predictions,
@@ -209,7 +243,7 @@ public final class CleaningResult extends CleanedArticle {
      * that has just cleaned it, this reuses the scores.
      */
     public CleaningResult withAnyTopic() {
-        return rules.clean(scoring.anyTopic(), isExcluded() ? Request.NONE : request);
+        return of(scoring.anyTopic(), rules, isExcluded() ? Request.NONE : request);
     }
 
     /** {@return the topic model that has filtered the article, or would have without an exemption; empty if the filter is off} */
@@ -237,7 +271,7 @@ public final class CleaningResult extends CleanedArticle {
         }
         // The filter spares paragraphs in another language only if there are enough of them. Such articles are rare.
         ArticleScoring stricter = scoring.with(scoring.model().withSubjectThreshold(threshold));
-        return !rules.clean(stricter, request).text().isBlank();
+        return !of(stricter, rules, request).text().isBlank();
     }
 
     @Override

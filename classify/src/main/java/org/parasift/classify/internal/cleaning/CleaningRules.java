@@ -4,9 +4,6 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.classifier.ArticleAnalysis;
-import org.parasift.classify.internal.classifier.ArticleScoring;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -28,40 +25,6 @@ public record CleaningRules(
     /** Follows the model. */
     public static final CleaningRules NONE =
             new CleaningRules(PhraseRules.NONE, 0, (article, header) -> false, article -> false, false);
-
-    /** What the user has decided about an article, in place of the topic filter. */
-    enum Request {
-        NONE,
-        KEEP,
-        DROP
-    }
-
-    /** Cleans an article. */
-    public CleaningResult clean(ArticleScoring given) {
-        if (excluded.test(given.article())) {
-            return clean(given, Request.DROP);
-        }
-        boolean rescued = exempt.test(
-                given.article(),
-                given.settings().title() + "\n" + given.header().fields());
-        return rescued ? clean(given.anyTopic(), Request.KEEP) : clean(given, Request.NONE);
-    }
-
-    CleaningResult clean(ArticleScoring scoring, Request request) {
-        ArticleAnalysis analysis = scoring.analysis(wholeLines);
-        ModelImpl model = scoring.model();
-        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
-        Predictions ofBody = Predictions.of(analysis, scoring.body(), phrases, dropLabels);
-        Predictions predictions = scoring.export()
-                .map(text -> new FieldRules(text, phrases, dropLabels).applyTo(ofBody.in(text, model, !wholeLines)))
-                .orElse(ofBody);
-        return new CleaningResult(
-                scoring,
-                analysis,
-                request == Request.DROP ? predictions.excluded(dropLabels) : predictions,
-                this,
-                request);
-    }
 
     public CleaningRules keeping(List<String> more) {
         return with(new PhraseRules(concat(phrases.keep, more), phrases.drop));

@@ -152,7 +152,7 @@ public final class AdaptCommand extends BaseCommand {
     /** Labels on whole articles leave the paragraph model as it is, so only the filter is cross-validated. */
     private void correctFilter(Model read, List<UnlabelledArticle> crawl, Corpus labelled, Path to) throws IOException {
         if (!read.judgesSubject()) {
-            throw ArticleLabels.withoutFilter(labelled, model.shown());
+            throw CorpusChecks.withoutFilter(labelled, model.shown());
         }
         Adaptation adapted = Adaptation.of(adapter(CleaningLabels.STANDARD.named(read), crawl), labelled, seed);
         String written = write(CleaningLabels.of(read).named(adapted.model()), to);

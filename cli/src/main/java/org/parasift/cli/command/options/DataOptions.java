@@ -31,7 +31,6 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.wording.ReadLog;
 import picocli.CommandLine.Model.CommandSpec;
@@ -86,7 +85,7 @@ public final class DataOptions extends ReadingOptions {
     public Corpus readForTraining(Console console, Path data) throws IOException {
         Optional<LabelledInput> input = input(console, data, false);
         if (input.isEmpty()) {
-            return ArticleLabels.orTrainable(read(console, data));
+            return CorpusChecks.trainableOrCorrecting(read(console, data));
         }
         Corpus corpus =
                 input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
@@ -97,7 +96,7 @@ public final class DataOptions extends ReadingOptions {
 
     private static Corpus trainable(Console console, Corpus corpus) {
         try {
-            return ArticleLabels.orTrainable(corpus);
+            return CorpusChecks.trainableOrCorrecting(corpus);
         } catch (InputException e) {
             ReadLog.of(corpus.warnings()).lines().forEach(console::complain); // skipped rows may be the cause
             throw e;

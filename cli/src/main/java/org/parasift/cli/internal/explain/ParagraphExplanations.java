@@ -84,8 +84,8 @@ public final class ParagraphExplanations {
         // Older models have no topic model; their topic score is explained with each paragraph.
         ArticleScoring own = topic.isPresent() ? filtered.scoring().anyTopic() : filtered.scoring();
         CleaningResult unfiltered =
-                topic.isPresent() ? CleaningRules.NONE.inWholeLines().clean(own) : filtered;
-        CleaningResult cleaned = wholeLines.isSet() ? unfiltered : CleaningRules.NONE.clean(own);
+                topic.isPresent() ? CleaningResult.of(own, CleaningRules.NONE.inWholeLines()) : filtered;
+        CleaningResult cleaned = wholeLines.isSet() ? unfiltered : CleaningResult.of(own, CleaningRules.NONE);
         Map<Integer, String> segments = explainSegments(document, cleaned);
         IntFunction<List<String>> around = context.of(article);
         boolean isFiltered =

@@ -3,7 +3,6 @@ package org.parasift.train.internal.data;
 import java.util.List;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 
 /** Recognizes data whose labels only say which articles are relevant. It can correct a topic filter even with one label. */
 public final class ArticleLabels {
@@ -42,18 +41,5 @@ public final class ArticleLabels {
                         && Example.byArticle(corpus.counted()).values().stream()
                                 .anyMatch(rows -> rows.size()
                                         == rows.get(0).article().paragraphs().size()));
-    }
-
-    /** Returns the error for such labels and a named model that has no topic filter. */
-    public static InputException withoutFilter(Corpus corpus, String model) {
-        return CorpusChecks.invalid(
-                corpus,
-                "labels on whole articles, but the " + model + " model has no topic filter to correct",
-                "a model whose filter is on, or labels on the paragraphs of story and spam");
-    }
-
-    /** Returns the corpus, or throws {@link InputException} unless it has such labels or is {@linkplain CorpusChecks#trainable trainable}. */
-    public static Corpus orTrainable(Corpus corpus) {
-        return nameTopics(corpus) || areOneClass(corpus) ? corpus : CorpusChecks.trainable(corpus);
     }
 }

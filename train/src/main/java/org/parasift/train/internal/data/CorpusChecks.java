@@ -41,6 +41,19 @@ public final class CorpusChecks {
         return corpus;
     }
 
+    /** Checks a corpus as {@link #trainable} does, but accepts {@link ArticleLabels} of one class. */
+    public static Corpus trainableOrCorrecting(Corpus corpus) {
+        return ArticleLabels.nameTopics(corpus) || ArticleLabels.areOneClass(corpus) ? corpus : trainable(corpus);
+    }
+
+    /** Returns the error for {@link ArticleLabels} and a named model that has no topic filter. */
+    public static InputException withoutFilter(Corpus corpus, String model) {
+        return invalid(
+                corpus,
+                "labels on whole articles, but the " + model + " model has no topic filter to correct",
+                "a model whose filter is on, or labels on the paragraphs of story and spam");
+    }
+
     /**
      * Checks that every label is among a model's {@code known} labels.
      *

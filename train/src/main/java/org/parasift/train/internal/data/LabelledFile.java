@@ -40,9 +40,13 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
     /** Reads data that can be trained on, with one label per row. */
     public static LabelledFile<Corpus> read(Path data) throws IOException {
         LabelledFile<Corpus> read = isFile(data)
-                ? readFile(data, (in, name, options) -> ArticleLabels.orTrainable(CorpusReader.read(in, name, options)))
+                ? readFile(
+                        data,
+                        (in, name, options) -> CorpusChecks.trainableOrCorrecting(CorpusReader.read(in, name, options)))
                 : new LabelledFile<>(
-                        ArticleLabels.orTrainable(CorpusReader.read(data, DEFAULTS)), CsvColumns.USUAL, List.of());
+                        CorpusChecks.trainableOrCorrecting(CorpusReader.read(data, DEFAULTS)),
+                        CsvColumns.USUAL,
+                        List.of());
         return read.withNotesOn(read.corpus);
     }
 

@@ -8,6 +8,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.ArticleLabels;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /**
  * The labelled data of a training run.
@@ -23,7 +24,7 @@ public record TrainingData(Corpus corpus, Optional<MultiLabelCorpus> multiLabel,
      * @throws InputException if there is only one label that is not one of the {@link ArticleLabels}, or a row has several
      */
     public static TrainingData of(Corpus corpus, CsvColumns columns) {
-        return new TrainingData(ArticleLabels.orTrainable(corpus), Optional.empty(), columns);
+        return new TrainingData(CorpusChecks.trainableOrCorrecting(corpus), Optional.empty(), columns);
     }
 
     /** Describes texts with any number of labels each. */

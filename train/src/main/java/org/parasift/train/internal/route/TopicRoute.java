@@ -5,7 +5,6 @@ import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.Progress;
@@ -23,7 +22,7 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
     public Outcome.CorrectedFilter train(Progress progress) {
         StartingModel base = options.start().get();
         if (!FineTuner.supports(base.model()) || !base.model().judgesSubject()) {
-            throw ArticleLabels.withoutFilter(corpus, base.name());
+            throw CorpusChecks.withoutFilter(corpus, base.name());
         }
         progress.step("correcting the topic filter", 1, STEPS);
         Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);

@@ -10,7 +10,7 @@ final class CapitalSegments {
     private CapitalSegments() {}
 
     /** Returns the segments with one for each run that the markup allows. The cuts outside the runs stay. */
-    static List<Segment> of(String text, List<Segment> segments, List<Run> runs, ParagraphDivider.Cuts cuts) {
+    static List<Segment> of(String text, List<Segment> segments, List<Run> runs, Cuts cuts) {
         List<Segment> result = new ArrayList<>();
         int line = segments.get(0).line();
         int first = 0;

@@ -37,12 +37,6 @@ public final class ParagraphDivider {
     /** The gap before a word that could start a paragraph. */
     private record Candidate(int word, Gap gap) {}
 
-    /** Tests whether the markup of a paragraph allows a cut. */
-    public interface Cuts {
-        /** Returns whether one segment may end at an offset, and the next start at another. */
-        boolean allows(int end, int nextStart);
-    }
-
     /** Creates a divider. If it {@code screens}, it scores only the paragraphs that pass a {@link GapScreen}. */
     public ParagraphDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english, boolean screens) {
         this.screen = screens ? new GapScreen(gaps, margins, LONGEST_HEAD, MERGED_PARAGRAPHS) : null;
