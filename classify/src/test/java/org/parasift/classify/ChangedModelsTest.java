@@ -24,6 +24,9 @@ import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.settings.PassSettings;
+import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.classify.internal.parts.topic.TopicEvidence;
+import org.parasift.classify.internal.parts.topic.TopicTerms;
 import org.parasift.features.internal.sparse.IdfTable;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
@@ -129,6 +132,9 @@ class ChangedModelsTest {
         TopicModel topic = random.nextInt(8) == 0 // rarely, because it is large
                 ? donor.topicModel().orElseThrow()
                 : TopicModel.of(0, keys, weights, IdfTable.learned(keys, new int[] {1}, 9), p, p);
+        TopicEvidence article = new TopicEvidence(p, TopicTerms.of(keys, new double[] {1}));
+        TopicCorrection correction = TopicCorrection.of(List.of(new TopicCorrection.Example(article, p < 0.5)))
+                .withWeights(-p, weights);
         SiteTemplates templates = SiteTemplates.of(List.of(Template.of("", "Read more", Template.Action.KEEP)));
         FixedRule rule = FixedRule.values()[random.nextInt(FixedRule.values().length)];
         return List.of(
@@ -172,6 +178,9 @@ class ChangedModelsTest {
                         m -> ModelImpl.of(m)
                                 .withNewsParts(parts ->
                                         parts.withSegments(donor.segmentModel().orElseThrow()))),
+                new Change(
+                        "withTopicCorrection",
+                        m -> m.judgesSubject() ? ModelImpl.of(m).withTopicCorrection(correction) : m),
                 new Change("withSubjectThreshold", m -> ModelImpl.of(m).withSubjectThreshold(p / 2)),
                 new Change("withTemplates", m -> m.withTemplates(templates)),
                 new Change("withNewsTopic", m -> ModelImpl.of(m).withNewsTopic(topic)),
