@@ -45,7 +45,7 @@ class ArticleAnalysisTest {
 
     private CleaningResult clean() {
         ArticleScoring scoring = ArticleClassifier.of(model, analyzers).score(ParagraphSplitter.split("", TEXT));
-        return CleaningRules.NONE.dropping(List.of("weather in")).clean(scoring);
+        return CleaningResult.of(scoring, CleaningRules.NONE.dropping(List.of("weather in")));
     }
 
     @Test
