@@ -43,6 +43,12 @@ final class CapitalRuns {
     private static final Pattern NUMBERED = Pattern.compile(
             "(?:[IVX]+|[A-H]|\\d{1,2}(?:\\.\\d{1,2})?)[.)] |(?:ANNEX|ARTICLE|CHAPTER|PART|SECTION) (?:\\d+|[IVX]+)\\b");
 
+    /** A short word before a name or a title may be an acronym, as in {@code NATO Secretary}. None precedes a function word. */
+    private static final Pattern ACRONYM_BEFORE_NAME = Pattern.compile("[A-Z]{2,5} (?!(?:"
+            + "The|An|This|That|These|Those|Some|Many|Both|He|She|It|We|They|There|His|Her|Its|Their|"
+            + "And|But|However|If|When|While|Though|Although|As|After|At|By|During|For|In|On|Since|With"
+            + ")\\b)[A-Z][a-z]");
+
     private static final String OPENING_MARKS = "\"“'‘";
     private static final String LAST_SIGNS = "\"”'’%?";
 
@@ -169,7 +175,12 @@ final class CapitalRuns {
         // DEAL |A NATO Council      and, where paragraphs have no space between them: |DEALFBI Director
         for (int end = trimEnd(start, next); end < next && end > start; end = trimEnd(start, next)) {
             word = wordStart(start, end);
-            if (!isGlued && !(Chars.isLetterOrDigit(text.charAt(next)) && mayStartSentence(word, end))) {
+            boolean mayBeStory = (Chars.isLetterOrDigit(text.charAt(next)) && mayStartSentence(word, end))
+                    || ACRONYM_BEFORE_NAME
+                            .matcher(text)
+                            .region(word, text.length())
+                            .lookingAt();
+            if (!isGlued && !mayBeStory) {
                 break;
             }
             next = withOpeningMarks(start, word);

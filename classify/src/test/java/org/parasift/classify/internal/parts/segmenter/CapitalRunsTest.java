@@ -34,6 +34,11 @@ class CapitalRunsTest {
         he said. {@} U.S. officials left.
         he said. {@} A NATO Council met.
         he said. {@} O'Neill left.
+        he said. {@} US President Ames left.
+        he said. {@} A UN Security Council envoy left.
+        he said. {@ AND} ASEAN Secretary Ames left.
+        he said. {@ AND WAR} The army left.
+        he said. {@} Ames left.
         he said.{@} DEALFBI Director Ames left.
         he said.{@} AND DEALNGOs left.
         he said.{@}“BIG NEWS: The army left.”
