@@ -180,7 +180,9 @@ class ChangedModelsTest {
                                         parts.withSegments(donor.segmentModel().orElseThrow()))),
                 new Change(
                         "withTopicCorrection",
-                        m -> m.judgesSubject() ? ModelImpl.of(m).withTopicCorrection(correction) : m),
+                        m -> ModelImpl.of(m).topicModel().isPresent()
+                                ? ModelImpl.of(m).withTopicCorrection(correction)
+                                : m),
                 new Change("withSubjectThreshold", m -> ModelImpl.of(m).withSubjectThreshold(p / 2)),
                 new Change("withTemplates", m -> m.withTemplates(templates)),
                 new Change("withNewsTopic", m -> ModelImpl.of(m).withNewsTopic(topic)),
