@@ -31,8 +31,8 @@ printf 'Talks go on in Kyiv, the minister said on Monday.\n\nRead more: 10 best 
 [ "$(../sift --version)" = "$(echo "$name" | tr - ' ')" ] || fail "$(../sift --version) in $name"
 (XDG_CACHE_HOME="$home/cache" && cd "$home" && bin/parasift clean "$room/some articles/Kyjiw.txt") >clean.txt 2>said.txt ||
     fail "where no folder can be written: $(cat said.txt)"
-# Standard error has the three lines of the summary, and no warning.
-grep -q Kyiv clean.txt && [ "$(cut -d ' ' -f 1 said.txt | tr '\n' ' ')" = 'input read removed ' ] ||
+# Standard error has the four lines of the summary, and no warning.
+grep -q Kyiv clean.txt && [ "$(cut -d ' ' -f 1 said.txt | tr '\n' ' ')" = 'input read topic removed ' ] ||
     fail "where no folder can be written: $(cat clean.txt said.txt)"
 if [ -w "$home" ]; then
     echo "unpacked.sh: this user may write anywhere, so folders that cannot be written are not tried" >&2

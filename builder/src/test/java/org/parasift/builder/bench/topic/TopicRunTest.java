@@ -96,14 +96,18 @@ class TopicRunTest {
                 .contains("other one keyword 1 1", "geopolitics two keywords 1 0")
                 .contains("borderline one keyword 1 0", "borderline two keywords 1 1");
         assertThat(rows(report.tables().get(1)))
+                .satisfiesExactly(
+                        row -> assertThat(row).startsWith("sure and doubtful 2 1 1 0 "),
+                        row -> assertThat(row).startsWith("sure 1 1 0 0 "));
+        assertThat(rows(report.tables().get(2)))
                 .containsExactly("geopolitics 2 1 0 1", "borderline 1 0 1 0", "other 1 1 0 0");
-        assertThat(rows(report.tables().get(4)))
+        assertThat(rows(report.tables().get(5)))
                 .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
-        assertThat(rows(report.tables().get(6)))
+        assertThat(rows(report.tables().get(7)))
                 .contains("multi-dev-2 0 0 0 0 0 0", "multi-dev-2, missed 1 1 0 0 0 0", "sites-dev 0 0 1 1 0 0");
-        assertThat(rows(report.tables().get(7))).containsExactly("ru 0 0 1 1 1 1", "all 0 0 1 1 1 1");
-        assertThat(rows(report.tables().get(8))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
-        assertThat(rows(report.tables().get(9)))
+        assertThat(rows(report.tables().get(8))).containsExactly("ru 0 0 1 1 1 1", "all 0 0 1 1 1 1");
+        assertThat(rows(report.tables().get(9))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
+        assertThat(rows(report.tables().get(10)))
                 .contains("development other 1 1 1 1", "written story 1 0 0 0", "written sport 1 1 1 1");
         assertThat(report.finding()).contains("1 of 1 off-topic articles and 0 of 1 geopolitics");
     }
