@@ -34,6 +34,7 @@ import picocli.CommandLine.ScopeType;
             AccuracyCommand.class,
             ArticlesCommand.class,
             EndToEndCommand.class,
+            InterfacesCommand.class,
             MultiLabelCommand.class,
             ReleaseCommand.class,
             RenderCommand.class,

@@ -16,9 +16,30 @@ import org.parasift.bench.report.BenchException;
  */
 record ClassArchives(List<Path> folders, Duration timeout) {
     private static final long POLL_MILLIS = 100;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** The time that a background process may take to create its folder after the program has ended. */
+    private static final Duration DELAY = Duration.ofSeconds(1);
 
     ClassArchives {
         folders = List.copyOf(folders);
+    }
+
+    /** Watches a benchmark's working folder, the folders of the checkouts' jars and the user's cache. */
+    static ClassArchives of(Path work, Checkout... checkouts) {
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        String home = System.getenv().getOrDefault("HOME", "");
+        Path userCache = cache.isEmpty() ? Path.of(home, ".cache", "parasift") : Path.of(cache, "parasift");
+        Stream<Path> ofJars =
+                Stream.of(checkouts).map(checkout -> checkout.jar().resolveSibling(""));
+        return new ClassArchives(
+                Stream.concat(Stream.of(work, userCache), ofJars).toList(), TIMEOUT);
+    }
+
+    /** Waits for the archives that a program's first run has started. */
+    void awaitAfterFirstRun() throws InterruptedException {
+        Thread.sleep(DELAY.toMillis());
+        await();
     }
 
     /**

@@ -2,6 +2,7 @@ package org.parasift.bench.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -39,6 +40,13 @@ public final class Programs {
             return Files.readString(printed).strip();
         } finally {
             Files.delete(printed);
+        }
+    }
+
+    /** Counts the lines of a file in any charset that extends ASCII. */
+    static long lineCount(Path file) throws IOException {
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            return lines.count();
         }
     }
 

@@ -1,16 +1,13 @@
 package org.parasift.bench.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.parasift.bench.process.ProcessTimer.Task;
 import org.parasift.bench.process.ProcessTimer.Workload;
 import org.parasift.bench.report.BenchException;
@@ -28,10 +25,6 @@ import org.parasift.bench.report.RunInfo;
  */
 public final class VersionComparison implements AutoCloseable {
     private static final String PLAIN = "How fast does it start without the launcher's options and class archive?";
-    private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(3);
-
-    /** The time that a background process may take to create its folder after the program has ended. */
-    private static final Duration ARCHIVE_DELAY = Duration.ofSeconds(1);
 
     private final Checkout current;
     private final Checkout other;
@@ -50,15 +43,7 @@ public final class VersionComparison implements AutoCloseable {
         folder = Files.createTempDirectory("parasift-bench");
         printed = folder.resolve("printed");
         timer = new ProcessTimer(printed, progress);
-        List<Path> watched = List.of(
-                current.jar().resolveSibling(""), other.jar().resolveSibling(""), folder.resolve("site"), userCache());
-        archives = new ClassArchives(watched, ARCHIVE_TIMEOUT);
-    }
-
-    private static Path userCache() {
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        String home = System.getenv().getOrDefault("HOME", "");
-        return cache.isEmpty() ? Path.of(home, ".cache", "parasift") : Path.of(cache, "parasift");
+        archives = ClassArchives.of(folder, current, other);
     }
 
     /**
@@ -149,7 +134,7 @@ public final class VersionComparison implements AutoCloseable {
     private void addSizes(String name, String setting, List<Path> files, Function<Path, List<Task>> tasks)
             throws IOException, InterruptedException {
         for (Path file : files) {
-            Workload workload = workload(name + lineCount(file), "", file, "articles");
+            Workload workload = workload(name + Programs.lineCount(file), "", file, "articles");
             if (file.equals(files.get(0))) {
                 warmUp(workload, tasks.apply(file));
             }
@@ -164,8 +149,7 @@ public final class VersionComparison implements AutoCloseable {
             ProcessRun.of(task.command(), printed);
             checkOutput(workload, task);
         }
-        Thread.sleep(ARCHIVE_DELAY.toMillis());
-        archives.await();
+        archives.awaitAfterFirstRun();
     }
 
     private ProcessRun timedRun(Workload workload, Task task, int round) throws IOException, InterruptedException {
@@ -177,7 +161,7 @@ public final class VersionComparison implements AutoCloseable {
 
     /** Checks that there is one line per record, and deletes the output so that no timed run has to truncate it. */
     private void checkOutput(Workload workload, Task task) throws IOException {
-        long lines = lineCount(printed);
+        long lines = Programs.lineCount(printed);
         Files.delete(printed);
         if (lines != workload.count()) {
             throw new BenchException(task.label() + " printed " + lines + " lines for " + workload.size() + " in "
@@ -206,17 +190,9 @@ public final class VersionComparison implements AutoCloseable {
         return tasks(version -> script(python, version, mode, file));
     }
 
-    /** The warm-up fills the bytecode cache, as pip would, even if the interpreter's own folders are read-only. */
     private List<String> script(Python python, Checkout version, String mode, Path file) {
-        return List.of(
-                "env",
-                "PYTHONPATH=" + site(version),
-                "PYTHONPYCACHEPREFIX=" + folder.resolve("bytecode"),
-                "PYTHONDONTWRITEBYTECODE=",
-                python.executable(),
-                current.folder().resolve("bench/cold_start.py").toString(),
-                mode,
-                file.toString());
+        Path script = current.folder().resolve("bench/cold_start.py");
+        return python.command(site(version), folder, script, mode, file.toString());
     }
 
     private List<Task> tasks(Function<Checkout, List<String>> command) {
@@ -226,12 +202,6 @@ public final class VersionComparison implements AutoCloseable {
     }
 
     private static Workload workload(String group, String question, Path file, String items) throws IOException {
-        return new Workload(group, question, Files.size(file), items, lineCount(file));
-    }
-
-    private static long lineCount(Path file) throws IOException {
-        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-            return lines.count();
-        }
+        return new Workload(group, question, Files.size(file), items, Programs.lineCount(file));
     }
 }

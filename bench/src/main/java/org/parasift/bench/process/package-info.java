@@ -1,7 +1,7 @@
 /**
- * Times whole programs. Start with {@link EndToEnd}, {@link VersionComparison} or {@link SparkRun}; {@link ProcessRun} measures
- * one process and {@link Competitor} holds the commands of each system. {@link VersionComparison} repeats each {@link
- * PairedJob} until its {@link StoppingRule} is met.
+ * Times whole programs. Start with {@link EndToEnd}, {@link VersionComparison}, {@link InterfaceRun} or {@link
+ * SparkRun}; {@link ProcessRun} measures one process and {@link Competitor} holds the commands of each system. {@link
+ * VersionComparison} repeats each {@link PairedJob} until its {@link StoppingRule} is met.
  */
 @NullMarked
 package org.parasift.bench.process;

@@ -50,6 +50,9 @@ public record IndexPage(List<StoredReport> reports) {
             "templates", "The articles are model-labelled.",
             "topic", "The articles are model-labelled.");
 
+    /** The reports that consist of plain tables, but measure speed. */
+    private static final Set<String> TIMED = Set.of("interfaces", "spark");
+
     /** The most bars shown for one report. The finding of {@code costs} can cite any of its twelve. */
     private static final int BARS = 12;
 
@@ -63,6 +66,7 @@ public record IndexPage(List<StoredReport> reports) {
             "topic",
             "language-id",
             "release",
+            "interfaces",
             "builtin",
             "tokenizers",
             "",
@@ -149,7 +153,7 @@ public record IndexPage(List<StoredReport> reports) {
         Map<String, List<StoredReport>> sections = new LinkedHashMap<>();
         for (boolean speed : new boolean[] {false, true}) {
             for (StoredReport report : reports) {
-                if (speed == (report.isSpeed() || report.stem().equals("spark"))) {
+                if (speed == (report.isSpeed() || TIMED.contains(report.stem()))) {
                     sections.computeIfAbsent(speed ? "Speed" : "Quality", first -> new ArrayList<>())
                             .add(report);
                 }
