@@ -95,6 +95,22 @@ def test_the_model_file_is_that_of_the_command_line(fitted, tmp_path):
     assert json.loads(answer)["parasift"]["probability"] == fitted.predict_proba(TEXTS[:1]).max()
 
 
+@pytest.mark.parametrize(
+    ("options", "labels"),
+    [
+        ({}, ["Zoo", "été", "Zoo", "rare"]),
+        ({}, [["b", "Z"], ["b"], [], ["rare"]]),
+        ({"drop_label": "a", "anyway": True}, ["z", "z", "a", "a"]),
+    ],
+    ids=["from scratch", "multi-label", "fine-tuned"],
+)
+def test_fit_knows_the_labels_of_its_model_file(options, labels, tmp_path):
+    texts = ["Troops crossed the border", "The talks resumed in Geneva", PROMO, "Share this article"]
+    fitted = TextClassifier(**options).fit(texts, labels)._fitted
+    (tmp_path / "model.psm").write_bytes(fitted.content)
+    assert list(fitted.model_labels) == _training.Model.read(tmp_path / "model.psm").labels
+
+
 def test_drop_label_gives_a_cleaner_with_the_callers_classes(tmp_path):
     story = TALKS.splitlines()
     spam = [PROMO, "Share this article", "Follow us on social media"]

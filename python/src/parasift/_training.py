@@ -58,6 +58,13 @@ class Model:
         labels, manifest = description["labels"], description["manifest"]
         return Model(content, labels, multi_label, manifest, description.get("encoderFolder"))
 
+    @staticmethod
+    def of_training(file: Path, multi_label: bool) -> "Model":
+        """Describes a new model by the files that train wrote next to it, which saves starting Java again."""
+        metrics = json.loads(file.with_suffix(".metrics.json").read_bytes())
+        manifest = json.loads(file.with_suffix(".manifest.json").read_bytes())
+        return Model(file.read_bytes(), list(metrics["perLabel" if multi_label else "labels"]), multi_label, manifest)
+
 
 def with_manifest_entry(content: bytes, key: str, value: str) -> bytes:
     """Returns the contents of a model file with an entry added to its manifest, or replaced."""
@@ -296,7 +303,7 @@ def _train(
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
         file = Path(folder, "model.psm")
         output = _run([*arguments, f"--output={file}"], _examples(texts, labels))
-        return Model.read(file), output
+        return Model.of_training(file, multi_label=targets.form != "single"), output
 
 
 def _examples(texts: Iterable[object], labels: Iterable[object], titles: Iterable[object] | None = None) -> bytes:
