@@ -15,7 +15,7 @@ T = TypeVar("T")
 Row = tuple[Any, ...]
 Batch = list[tuple[Any, bytes | RecordError]]
 
-_MAX_BATCH_TEXTS = 64
+_BATCH_TEXTS = 64
 _MAX_BATCH_BYTES = 1 << 20
 _BATCHES_AHEAD = 4
 
@@ -61,7 +61,9 @@ def count(texts: Iterable[object]) -> int:
         return 0
 
 
-def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes], total: int) -> Iterator[Answer]:
+def answers(
+    process: Process, rows: Iterator[Row], encode: Callable[..., bytes], total: int, batch_texts: int = _BATCH_TEXTS
+) -> Iterator[Answer]:
     """Encodes each row as a request and yields its answer. The caller's iterator may use the same process.
 
     The total is the number of rows, or 0 if it is unknown. If the rows raise an exception, it follows
@@ -69,7 +71,8 @@ def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes],
     """
     positions = itertools.count()
     failures: list[Exception] = []
-    for batch, sent in _send_ahead(process, _batches(rows, encode, failures.append), total):
+    batches = _batches(rows, encode, batch_texts, failures.append)
+    for batch, sent in _send_ahead(process, batches, total, batch_texts):
         lines = iter(process.receive(sent))
         for text, request in batch:
             yield Answer(next(positions), text, next(lines) if isinstance(request, bytes) else request)
@@ -77,11 +80,13 @@ def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes],
         raise failures.pop()
 
 
-def _send_ahead(process: Process, batches: Iterator[Batch], total: int) -> Iterator[tuple[Batch, Exchange]]:
+def _send_ahead(
+    process: Process, batches: Iterator[Batch], total: int, batch_texts: int
+) -> Iterator[tuple[Batch, Exchange]]:
     """Yields each batch once the following ones are sent too."""
     first = list(itertools.islice(batches, _BATCHES_AHEAD))
     if first:
-        process.expect(_total_size(first, total))
+        process.expect(_total_size(first, total, batch_texts))
     sent = deque((batch, process.send(_requests(batch))) for batch in first)
     del first
     while sent:
@@ -95,16 +100,16 @@ def _requests(batch: Batch) -> list[bytes]:
     return [request for _, request in batch if isinstance(request, bytes)]
 
 
-def _total_size(first: list[Batch], total: int) -> int | None:
+def _total_size(first: list[Batch], total: int, batch_texts: int) -> int | None:
     """Estimates the size of all requests from the first batches. A batch that is not full is the last."""
     sizes = [sum(map(len, _requests(batch))) for batch in first]
-    if len(first) < _BATCHES_AHEAD or not _is_full(len(first[-1]), sizes[-1]):
+    if len(first) < _BATCHES_AHEAD or not _is_full(len(first[-1]), sizes[-1], batch_texts):
         return sum(sizes)
     return sum(sizes) * total // sum(map(len, first)) if total else None
 
 
-def _is_full(texts: int, size: int) -> bool:
-    return texts == _MAX_BATCH_TEXTS or size >= _MAX_BATCH_BYTES
+def _is_full(texts: int, size: int, batch_texts: int) -> bool:
+    return texts == batch_texts or size >= _MAX_BATCH_BYTES
 
 
 def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterator[Row]:
@@ -118,7 +123,9 @@ def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterato
         raise ValueError(f"there are more {name} than texts")
 
 
-def _batches(rows: Iterator[Row], encode: Callable[..., bytes], fail: Callable[[Exception], None]) -> Iterator[Batch]:
+def _batches(
+    rows: Iterator[Row], encode: Callable[..., bytes], batch_texts: int, fail: Callable[[Exception], None]
+) -> Iterator[Batch]:
     """Groups the requests. An exception is passed to fail, and the rows before it form the last batch."""
     batch: Batch = []
     size = 0
@@ -127,7 +134,7 @@ def _batches(rows: Iterator[Row], encode: Callable[..., bytes], fail: Callable[[
             request = _request(row, encode)
             size += len(request) if isinstance(request, bytes) else 0
             batch.append((row[0], request))
-            if _is_full(len(batch), size):
+            if _is_full(len(batch), size, batch_texts):
                 yield batch
                 batch, size = [], 0
     except Exception as error:

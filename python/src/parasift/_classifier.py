@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
 _PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl", "--all-probabilities")
+# Short texts are scored so quickly that Java would often wait for a smaller batch: 64 take a quarter longer.
+_BATCH_TEXTS = 256
 
 
 @dataclass(frozen=True)
@@ -33,9 +35,7 @@ class _Fitted:
     model_labels: tuple[str, ...] = ()  # pickles from before version 2.0 lack them
 
     def results(self, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
-        answers = _batches.answers(
-            self.process, zip(texts), lambda text: _records.line(_records.fields(text)), _batches.count(texts)
-        )
+        answers = _batches.answers(self.process, zip(texts), _request, _batches.count(texts), _BATCH_TEXTS)
         return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
 
     def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:
@@ -276,6 +276,10 @@ class TextClassifier:
 
     def __exit__(self, *exception: object) -> None:
         self.close()
+
+
+def _request(text: object) -> bytes:
+    return _records.line(_records.fields(text))
 
 
 def _parameters(estimator: type) -> dict[str, Any]:
