@@ -109,8 +109,10 @@ public final class EvaluateCommand extends BaseCommand {
         EncoderMessages.encode(console, ModelImpl.of(classifier.model()).recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation evaluation = Evaluation.of(classifier, corpus, intervals);
-        Optional<RemovedCharacters> removed =
-                evaluation.decided().map(any -> removedCharacters(classifier, evaluation));
+        // Counting characters classifies every row again, and the summary does not show them.
+        Optional<RemovedCharacters> removed = isBrief() && !json.isWanted()
+                ? Optional.empty()
+                : evaluation.decided().map(any -> removedCharacters(classifier, evaluation));
         String mistakes = WorstMistakes.of(corpus, labels, evaluation.predictions(), isBrief());
         String text = heading(classifier.model(), corpus, evaluation)
                 + (isBrief()
