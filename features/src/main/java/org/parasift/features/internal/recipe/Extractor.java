@@ -140,6 +140,15 @@ public final class Extractor {
         return names;
     }
 
+    /** {@return the keys of the dense features of linear models, which are never weighted} */
+    public Set<Long> denseKeys() {
+        KeyNames names = new KeyNames();
+        for (Column column : columns) {
+            column.names(names);
+        }
+        return names.byKey().keySet();
+    }
+
     /** {@return the names of the dense features, in the order that {@link #fill} writes them} */
     public List<String> columns() {
         List<String> names =

@@ -116,10 +116,8 @@ public final class BinaryRelevance {
         int[] chosen = IntStream.range(0, examples.size())
                 .filter(row -> row >= texts || selected.test(row))
                 .toArray();
-        MatrixExtractor.Extracted extracted = MatrixExtractor.weigh(
-                Arrays.stream(chosen).mapToObj(examples::get).toList(),
-                counts.part(chosen, NO_YES).mostFrequentColumns(MAX_FEATURES),
-                recipe);
+        MatrixExtractor.Extracted extracted =
+                MatrixExtractor.weigh(counts.part(chosen, NO_YES).mostFrequentColumns(MAX_FEATURES), recipe);
         FeatureMatrix rows = extracted.rows();
         Function<FeatureMatrix, LinearTrainer.Trained> training = LinearTrainer.forLabellings(trainer, rows, seed);
         Map<String, String> provenance = new ConcurrentHashMap<>();

@@ -70,7 +70,7 @@ public final class ExtractedRows {
             provenance.put(trainer, trees.provenance());
             return trees.model();
         }
-        MatrixExtractor.Extracted all = MatrixExtractor.weigh(examples, counts, recipe);
+        MatrixExtractor.Extracted all = MatrixExtractor.weigh(counts, recipe);
         LinearTrainer.Trained trained = LinearTrainer.trained(trainer, all.rows(), seed);
         provenance.put(trainer, trained.provenance());
         Model model = LinearExport.model(trained.fit(), all, recipe);
@@ -88,7 +88,7 @@ public final class ExtractedRows {
                     .model();
         }
         int[] chosen = subset.stream().mapToInt(numbers::get).toArray();
-        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(subset, counts.part(chosen, labels), recipe);
+        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(counts.part(chosen, labels), recipe);
         return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
     }
 

@@ -3,9 +3,9 @@ package org.parasift.train.internal.fit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.parasift.features.internal.family.SparseFamily;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -32,30 +32,32 @@ public final class MatrixExtractor {
         return extract(examples, labels, counts.compile());
     }
 
-    /** Applies the recipe's weighting to the counts of {@code examples}, without modifying the counts. */
-    static Extracted weigh(List<Example> examples, FeatureMatrix counts, Recipe recipe) {
+    /** Applies the recipe's weighting to counts, without modifying them. */
+    static Extracted weigh(FeatureMatrix counts, Recipe recipe) {
         if (!recipe.weighting().idf()) {
             return new Extracted(counts, Optional.empty());
         }
         IdfTable idf = IdfTable.learned(counts.keys(), counts.frequency(), counts.size());
-        FeatureMatrix weighed = recipe.families().stream().allMatch(SparseFamily.class::isInstance)
-                ? weigh(counts, idf, recipe.weighting().l2())
-                // Dense features are not weighted, and the matrix cannot tell them from words, so extract again.
-                : extract(examples, counts.labels(), recipe.compile(idf));
-        return new Extracted(weighed, Optional.of(idf));
+        Set<Long> denseKeys = recipe.compile(idf).denseKeys();
+        boolean[] isDense = new boolean[counts.columns()];
+        for (int c = 0; c < isDense.length && !denseKeys.isEmpty(); c++) {
+            isDense[c] = denseKeys.contains(counts.keys()[c]);
+        }
+        return new Extracted(weigh(counts, isDense, idf, recipe.weighting().l2()), Optional.of(idf));
     }
 
-    /** Applies IDF as the extractor does, so that texts are read only once. */
-    private static FeatureMatrix weigh(FeatureMatrix counts, IdfTable idf, boolean l2) {
+    /** Applies IDF as the extractor does, so that texts are read only once. A row's dense features come last. */
+    private static FeatureMatrix weigh(FeatureMatrix counts, boolean[] isDense, IdfTable idf, boolean l2) {
         float[] value = counts.value().clone();
         for (int r = 0; r < counts.size(); r++) {
             double squares = 0;
-            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
-                value[i] *= idf.weight(counts.column()[i]);
-                squares += (double) value[i] * value[i];
+            int end = counts.start()[r];
+            for (; end < counts.start()[r + 1] && !isDense[counts.column()[end]]; end++) {
+                value[end] *= idf.weight(counts.column()[end]);
+                squares += (double) value[end] * value[end];
             }
             double scale = l2 && squares > 0 ? 1 / Math.sqrt(squares) : 1;
-            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
+            for (int i = counts.start()[r]; i < end; i++) {
                 value[i] = (float) (value[i] * scale);
             }
         }

@@ -135,7 +135,7 @@ public class FitterTest {
         for (Recipe recipe : List.of(Recipe.texts(), Recipe.articles())) {
             Recipe tfidf = recipe.with(Weighting.TFIDF);
             MatrixExtractor.Extracted once =
-                    MatrixExtractor.weigh(examples, MatrixExtractor.counts(examples, labels, tfidf), tfidf);
+                    MatrixExtractor.weigh(MatrixExtractor.counts(examples, labels, tfidf), tfidf);
             FeatureMatrix again = MatrixExtractor.extract(
                     examples, labels, tfidf.compile(once.idf().orElseThrow()));
             assertThat(once.rows().keys()).isEqualTo(again.keys());
