@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 
@@ -33,6 +34,8 @@ public final class Sketches {
 
     private static final Pattern QUOTING = Pattern.compile("[^!-~]|://");
 
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+
     private final SortedMap<String, int[]> sketches;
 
     private Sketches(SortedMap<String, int[]> sketches) {
@@ -53,20 +56,25 @@ public final class Sketches {
 
     /** Returns the IDs of the given articles that are near-duplicates of a sketched one, in order. */
     public List<String> copies(List<Article> articles) {
-        Map<Integer, List<int[]>> byHash = new HashMap<>();
-        for (int[] known : sketches.values()) {
-            for (int hash : known) {
-                byHash.computeIfAbsent(hash, first -> new ArrayList<>(1)).add(known);
+        List<int[]> own = articles.parallelStream().map(Sketches::sketch).toList();
+        // The articles are indexed, because they are usually far fewer than the sketches.
+        Map<Integer, List<Integer>> byHash = new HashMap<>();
+        for (int a = 0; a < own.size(); a++) {
+            for (int hash : own.get(a)) {
+                byHash.computeIfAbsent(hash, first -> new ArrayList<>(1)).add(a);
             }
         }
-        return articles.parallelStream()
-                .filter(article -> {
-                    int[] own = sketch(article);
-                    return Arrays.stream(own)
-                            .mapToObj(hash -> byHash.getOrDefault(hash, List.of()))
-                            .anyMatch(sharing -> sharing.stream().anyMatch(known -> same(own, known)));
-                })
-                .map(Article::id)
+        boolean[] isCopy = new boolean[own.size()];
+        for (int[] known : sketches.values()) {
+            for (int hash : known) {
+                for (int a : byHash.getOrDefault(hash, List.of())) {
+                    isCopy[a] = isCopy[a] || same(own.get(a), known);
+                }
+            }
+        }
+        return IntStream.range(0, isCopy.length)
+                .filter(a -> isCopy[a])
+                .mapToObj(a -> articles.get(a).id())
                 .toList();
     }
 
@@ -135,7 +143,7 @@ public final class Sketches {
         sketches.forEach((id, hashes) -> {
             ByteBuffer bytes = ByteBuffer.allocate(4 * hashes.length);
             bytes.asIntBuffer().put(hashes);
-            text.append(id.replaceAll("\\R", " "))
+            text.append(LINE_BREAK.matcher(id).replaceAll(" "))
                     .append(' ')
                     .append(Base64.getEncoder().encodeToString(bytes.array()))
                     .append('\n');
