@@ -8,7 +8,7 @@ import java.util.Locale;
 final class InputSize {
     /**
      * From this many bytes on, the optimizing compiler saves more time than it takes. {@code shape} in start.sh
-     * assumes that 16 files of 256 KB are less.
+     * assumes that 16 files of 256 KB are less. For the lower limits of other commands, it can at worst select a slower tuning.
      */
     static final long LARGE = 32 << 20;
 
@@ -39,7 +39,8 @@ final class InputSize {
                 total = add(total, file);
             }
         }
-        return total == 0 ? LARGE : total;
+        // Without a file, train reads the seeds, and other commands read standard input.
+        return total == 0 && !arguments.get(0).equals("train") ? LARGE : total;
     }
 
     private static long add(long before, File file) {

@@ -41,12 +41,23 @@ enum Tuning {
                     "-XX:PretenureSizeThreshold=1m",
                     "-Xlog:gc+ergo=off:stderr")),
 
+    /** On a small table, the quick compiler alone saves a quarter to a third of the time. */
+    SHORT_TRAINING(List.of("-XX:TieredStopAtLevel=1"), "-XX:+UseSerialGC", TRAINING.heap),
+
     SPARK(List.of(), "-XX:+UseParallelGC", List.of()),
 
     /** JMH passes the options on to the JVMs that it measures, which keep Java's defaults. */
     BENCHMARK(List.of(), null, List.of()),
 
     OTHER(List.of(), "-XX:+UseSerialGC", List.of());
+
+    /** Training and evaluation do more work per byte than cleaning, so the optimizing compiler pays off sooner. */
+    private static final long SMALL_FOR_TRAINING = 1 << 20;
+
+    private static final long SMALL_FOR_EVALUATION = 4 << 20;
+
+    /** With these options, the size of the input says little about the work. */
+    private static final List<String> COSTLY_OPTIONS = List.of("--trainer-config", "--shipped", "--development");
 
     @SuppressWarnings("ImmutableEnumChecker") // from List.of
     private final List<String> compiler;
@@ -72,15 +83,24 @@ enum Tuning {
             return SHORT;
         }
         return switch (arguments.get(0)) {
-            case "help", "man", "completion" -> SHORT;
-            case "classify", "clean", "explain", "predict", "templates", "tokenize" -> {
-                long bytes = inputBytes == null ? InputSize.of(arguments) : inputBytes;
-                yield bytes < InputSize.LARGE ? SHORT : LONG;
-            }
-            case "train" -> TRAINING;
+            case "help", "man", "completion", "inspect" -> SHORT;
+            case "classify", "clean", "explain", "predict", "restore", "templates", "tokenize" ->
+                isBelow(InputSize.LARGE, arguments, inputBytes) ? SHORT : LONG;
+            case "compare", "evaluate", "tune" -> isBelow(SMALL_FOR_EVALUATION, arguments, inputBytes) ? SHORT : OTHER;
+            case "train", "train-topic" ->
+                isBelow(SMALL_FOR_TRAINING, arguments, inputBytes) ? SHORT_TRAINING : TRAINING;
             case "bench" -> BENCHMARK;
             default -> OTHER;
         };
+    }
+
+    private static boolean isBelow(long limit, List<String> arguments, @Nullable Long inputBytes) {
+        for (String argument : arguments) {
+            if (COSTLY_OPTIONS.contains(argument.split("=", 2)[0])) {
+                return false;
+            }
+        }
+        return (inputBytes == null ? InputSize.of(arguments) : inputBytes) < limit;
     }
 
     /** Returns the options for whatever the user has not chosen. */
@@ -93,7 +113,7 @@ enum Tuning {
             wanted.add(collector);
             if (!user.choosesGenerations()) {
                 wanted.addAll(heap);
-                if (this == TRAINING && largePagesNeedRequest()) {
+                if (heap.equals(TRAINING.heap) && largePagesNeedRequest()) {
                     wanted.add("-XX:+UseTransparentHugePages"); // up to 10% faster random access to the weights
                 }
             }

@@ -75,9 +75,29 @@ class JvmOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--help, SHORT", "man, SHORT", "train, TRAINING", "bench, BENCHMARK", "inspect, OTHER"})
+    @CsvSource({
+        "--help, SHORT",
+        "man, SHORT",
+        "train, SHORT_TRAINING",
+        "bench, BENCHMARK",
+        "inspect, SHORT",
+        "label, OTHER"
+    })
     void theCommandSelectsTheTuning(String command, Tuning expected) {
         assertThat(Tuning.of(List.of(command), null)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            train a.csv,                          500000,  SHORT_TRAINING
+            train a.csv,                          2000000, TRAINING
+            train a.csv --trainer-config=cart.xml, 500,    TRAINING
+            train --shipped,                      0,       TRAINING
+            evaluate a.csv,                       2000000, SHORT
+            evaluate a.csv,                       8000000, OTHER
+            """)
+    void commandsForLabelledDataHaveLowerLimits(String line, long bytes, Tuning expected) {
+        assertThat(Tuning.of(List.of(line.split(" ")), bytes)).isEqualTo(expected);
     }
 
     @Test
