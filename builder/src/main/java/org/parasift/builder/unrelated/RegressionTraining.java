@@ -6,8 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
@@ -15,6 +13,7 @@ import org.parasift.classify.internal.parts.unrelated.Inputs;
 import org.parasift.classify.internal.parts.unrelated.Regression;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.internal.fit.SparseRow;
 import org.parasift.train.internal.settings.Settings;
 
 /** Fits a {@link Regression} with Tribuo's LibLinear trainer, on standardized inputs. */
@@ -80,7 +79,7 @@ final class RegressionTraining {
         do {
             LogisticRegression regression = new LogisticRegression();
             rows.forEach(row -> regression.add(row.isSpam, standardized(row.inputs, means, scales)));
-            fit = regression.fit(means.length, cost, 1);
+            fit = regression.fit(means.length, cost);
         } while (dropNearlyConstant(fit, scales));
         return fit;
     }
@@ -109,8 +108,8 @@ final class RegressionTraining {
         return sum / rows.size();
     }
 
-    private static SortedMap<Integer, Double> standardized(Inputs inputs, double[] means, double[] scales) {
-        SortedMap<Integer, Double> features = new TreeMap<>();
+    private static SparseRow standardized(Inputs inputs, double[] means, double[] scales) {
+        SparseRow features = new SparseRow();
         for (int i = 0; i < means.length; i++) {
             if (scales[i] > 0) {
                 features.put(i, (inputs.get(Evidence.ALL.get(i)) - means[i]) * scales[i]);

@@ -18,9 +18,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
-import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.StrongestFeatures;
@@ -68,9 +66,9 @@ final class BaseInputs {
     }
 
     /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */
-    Map<Long, String> names(Model model, List<List<Example>> articles) {
-        List<Example> rows = articles.stream().flatMap(List::stream).toList();
-        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> keys(rows.get(row)));
+    Map<Long, String> names(Model model, List<TrainingRow> rows) {
+        LongPredicate nameable =
+                StrongestFeatures.nameable(rows.stream().map(TrainingRow::label).toList(), row -> keys(rows.get(row)));
         Set<Long> wanted = IntStream.range(0, ModelImpl.of(model).size())
                 .filter(row -> nameable.test(ModelImpl.of(model).key(row)))
                 .boxed()
@@ -81,26 +79,19 @@ final class BaseInputs {
                 .collect(Collectors.toCollection(HashSet::new));
         Map<Long, String> names = new TreeMap<>();
         Extractor extractor = ModelImpl.of(base).pipeline().extractor();
-        AnalyzedPage page = new AnalyzedPage();
-        for (List<Example> article : articles) {
-            page.open(article.get(0).article(), extractor.tokenizer());
-            for (Example row : article) {
-                if (keys(row).anyMatch(wanted::contains)) {
-                    KeyNames found = new KeyNames();
-                    extractor.extract(page, row.paragraph(), found);
-                    found.byKey().forEach((key, name) -> {
-                        if (wanted.remove(key)) {
-                            names.put(key, name);
-                        }
-                    });
-                }
+        for (TrainingRow row : rows) {
+            if (keys(row).anyMatch(wanted::contains)) {
+                extractor.names(row.label().text()).byKey().forEach((key, name) -> {
+                    if (wanted.remove(key)) {
+                        names.put(key, name);
+                    }
+                });
             }
         }
         return names;
     }
 
-    private LongStream keys(Example row) {
-        TrainingRow.Input input = extract(List.of(row)).inputs().get(row.paragraph());
-        return input == null ? LongStream.empty() : Arrays.stream(input.keys());
+    private static LongStream keys(TrainingRow row) {
+        return Arrays.stream(row.input().keys());
     }
 }

@@ -97,11 +97,9 @@ final class CorrectionFit {
         for (int r = 0; r < rows.size(); r++) {
             TrainingRow row = rows.get(r);
             int copies = row.recurs() && isSpamLikeStory(row) ? NOTICE_COPIES : 1;
-            for (int copy = 0; copy < copies; copy++) {
-                regression.add(row.spam(), design.row(r, logOdds(row.input().score())));
-            }
+            regression.add(row.spam(), design.row(r, logOdds(row.input().score())), copies);
         }
-        LogisticRegression.Fit fit = regression.fit(design.columns(), COST, 1);
+        LogisticRegression.Fit fit = regression.fit(design.columns(), COST);
         DesignMatrix.Weights weights = design.weights(fit.weights());
 
         // The model applies its calibration after the correction, so convert back to uncalibrated scores.

@@ -2,12 +2,10 @@ package org.parasift.train.internal.finetune;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.train.internal.finetune.TrainingRow.Input;
 import org.parasift.train.internal.fit.KeyNumbers;
+import org.parasift.train.internal.fit.SparseRow;
 
 /**
  * Maps paragraph features to the columns of a regression, and fitted weights back to features. Two reductions keep the matrix
@@ -74,19 +72,22 @@ final class DesignMatrix {
     }
 
     /** Returns the values of row {@code r} by column, given the base model's log-odds for it. */
-    SortedMap<Integer, Double> row(int r, double logOdds) {
-        SortedMap<Integer, Double> values = new TreeMap<>(Map.of(BASE, logOdds, 1 + r, uniqueNorm(r)));
-        for (int feature : complemented) {
-            values.put(column[feature], flag);
-        }
+    SparseRow row(int r, double logOdds) {
+        SparseRow values = new SparseRow().put(BASE, logOdds).put(1 + r, uniqueNorm(r));
+        boolean[] isSet = new boolean[complemented.length];
         for (int i = 0; i < features[r].length; i++) {
             int feature = features[r][i];
             if (isComplemented(feature)) {
-                values.remove(column[feature]);
+                isSet[Arrays.binarySearch(complemented, feature)] = true;
             } else if (column[feature] > 0) {
                 values.put(
                         column[feature],
                         isFlag[feature] ? flag : rows.get(r).input().values()[i]);
+            }
+        }
+        for (int i = 0; i < complemented.length; i++) {
+            if (!isSet[i]) {
+                values.put(column[complemented[i]], flag);
             }
         }
         return values;

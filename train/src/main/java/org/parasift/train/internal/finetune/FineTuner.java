@@ -33,7 +33,7 @@ import org.parasift.train.internal.tuning.TopicSetting;
  * follow the labels. The drop threshold is selected to keep as much of the labelled story as the
  * base model does. A fine-tuned network classifies web pages with the built-in markup model, and corrects it.
  *
- * <p>Single texts are arranged as articles for these steps. They also train a regression that scores texts without an article.
+ * <p>{@link TableTuner} arranges single texts as articles for these steps. They also train a regression that scores texts without an article.
  *
  * <p>{@code Training} does this and also scores the result. Use this class only to run folds of your own:
  *
@@ -61,15 +61,15 @@ public final class FineTuner {
     private static final String VERSION = "version.parasift";
 
     /** The model with the standard labels. */
-    private final ModelImpl base;
+    final ModelImpl base;
 
-    private final CleaningLabels labels;
-    private final BaseInputs inputs;
-    private final TopicLabels topicLabels;
-    private final TopicFit topicFit;
+    final CleaningLabels labels;
+    final BaseInputs inputs;
+    final TopicLabels topicLabels;
+    final TopicFit topicFit;
+    final long seed;
     private final Sketches known;
     private final WordPenalty penalty;
-    private final long seed;
 
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
@@ -110,10 +110,25 @@ public final class FineTuner {
 
     /** Fits a model for storage, and reports each row that {@link #LEFT_OUT} counts. */
     public Model fit(Corpus corpus, Consumer<Example> leftOut) {
+        if (corpus.standalone()) {
+            return table(corpus).fit(corpus, leftOut);
+        }
         List<Example> rows = standard(corpus.counted());
-        Model model =
-                corpus.standalone() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), true, leftOut);
-        return stored(ModelImpl.of(model).withNames(inputs.names(model, sample(rows))), corpus);
+        Model model = fit(rows, OptionalDouble.empty(), true, leftOut);
+        List<List<Example>> articles = sample(rows);
+        List<TrainingRow> named =
+                trainingRows(articles, articles.stream().map(inputs::extract).toList(), new Recurrence(List.of()));
+        return stored(ModelImpl.of(model).withNames(inputs.names(model, named)), corpus);
+    }
+
+    /** Analyzes a corpus of single texts, for a model to store and for its folds. */
+    public TableTuner table(Corpus corpus) {
+        return table(corpus.counted(), true);
+    }
+
+    private TableTuner table(List<Example> rows, boolean isForStorage) {
+        return new TableTuner(
+                this, sample(standard(rows)).stream().flatMap(List::stream).toList(), isForStorage);
     }
 
     /**
@@ -128,7 +143,7 @@ public final class FineTuner {
         return stored(forPages(start(topicFit.of(topicLabels.of(articles), true), 0), List.of()), corpus);
     }
 
-    private Model stored(Model model, Corpus corpus) {
+    Model stored(Model model, Corpus corpus) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
         // The prefixes keep the base model's files and articles apart from new ones with the same names.
@@ -160,9 +175,9 @@ public final class FineTuner {
         return labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
     }
 
-    /** Fits a model for scoring single texts, such as one fold of a cross-validation. The rows may be empty. */
+    /** Fits a model for scoring single texts. The rows may be empty. */
     public Model fitTexts(List<Example> rows) {
-        return labels.named(fitTexts(standard(rows), false, leftOut -> {}));
+        return table(rows, false).fitForScoring(text -> true);
     }
 
     /** Gives rows the standard labels. An unknown label is refused, because it would be learned as story. */
@@ -176,44 +191,6 @@ public final class FineTuner {
             }
         }
         return labels.standard(rows);
-    }
-
-    private Model fitTexts(List<Example> rows, boolean isForStorage, Consumer<Example> leftOut) {
-        List<Example> texts = sample(rows).stream().flatMap(List::stream).toList();
-        List<Example> teaching = texts;
-        TopicFit.Result topic;
-        if (base.judgesSubject() && WholeArticles.areMostOf(texts)) {
-            topic = topicFit.of(
-                    topicLabels.of(texts.stream().map(WholeArticles::paragraphs).toList()), isForStorage);
-            teaching = texts.stream()
-                    .filter(text -> !topicLabels.isOffTopic(WholeArticles.paragraphs(text)))
-                    .toList();
-        } else {
-            topic = topicFit.ofParagraphs(texts);
-        }
-        List<List<Example>> articles = TableArticles.of(teaching, seed);
-        List<TrainingRow> paragraphs = trainingRows(
-                articles,
-                articles.parallelStream()
-                        .map(own -> inputs.extractUncached(own.get(0)))
-                        .toList(),
-                new Recurrence(texts));
-        Model model = start(topic, texts.size()).withLabelThresholds(List.of());
-        if (texts.isEmpty()) {
-            return model;
-        }
-        // The layout of these articles is arbitrary, so they teach only words, and cannot select a threshold.
-        CorrectionFit fit = new CorrectionFit(0, base.calibration(), penalty);
-        Model tuned = corrected(
-                model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
-        if (isForStorage) {
-            tuned = forPages(
-                    withUnrelatedPass(
-                            tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE, leftOut),
-                    articles);
-            tuned = ModelImpl.of(tuned).withTaughtSpam(texts(teaching, true), texts(teaching, false));
-        }
-        return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
     }
 
     private Model fit(
@@ -234,7 +211,7 @@ public final class FineTuner {
         List<Article> taught =
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - known.copies(taught).size();
-        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
+        CorrectionFit fit = correction(newArticles);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
@@ -244,7 +221,7 @@ public final class FineTuner {
                 teaching);
     }
 
-    private static List<TrainingRow> trainingRows(
+    static List<TrainingRow> trainingRows(
             List<List<Example>> articles, List<Extracted> extracted, Recurrence recurrence) {
         List<TrainingRow> rows = new ArrayList<>();
         for (int a = 0; a < articles.size(); a++) {
@@ -259,7 +236,7 @@ public final class FineTuner {
     }
 
     /** Returns the base model with its new topic filter and the first entries of its new manifest. */
-    private static Model start(TopicFit.Result topic, int paragraphs) {
+    static Model start(TopicFit.Result topic, int paragraphs) {
         SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
         // Only these entries and the model's options carry over.
         manifest.keySet().retainAll(List.of("subject", THRESHOLD));
@@ -269,7 +246,7 @@ public final class FineTuner {
     }
 
     /** Makes a network use the markup of web pages, and apply the labels to their blocks. */
-    private Model forPages(Model model, List<List<Example>> articles) {
+    Model forPages(Model model, List<List<Example>> articles) {
         if (!hasNetwork(model)) {
             return model;
         }
@@ -282,19 +259,23 @@ public final class FineTuner {
                 .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
     }
 
-    private static List<String> texts(List<Example> rows, boolean ofSpam) {
+    static List<String> texts(List<Example> rows, boolean ofSpam) {
         return rows.stream()
                 .filter(row -> TrainingRow.isSpam(row) == ofSpam)
                 .map(Example::text)
                 .toList();
     }
 
-    private static boolean hasNetwork(Model model) {
+    static boolean hasNetwork(Model model) {
         return ModelImpl.of(model).network().isPresent();
     }
 
+    CorrectionFit correction(int newArticles) {
+        return new CorrectionFit(newArticles, base.calibration(), penalty);
+    }
+
     /** Adds the correction and its drop threshold to a model. */
-    private Model corrected(
+    Model corrected(
             Model model, List<TrainingRow> rows, CorrectionFit fit, int newArticles, OptionalDouble dropThreshold) {
         CorrectionFit.Result fitted = fit.of(rows);
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
@@ -314,7 +295,7 @@ public final class FineTuner {
     }
 
     /** Teaches a model's pass for unrelated paragraphs, if any, and reports the labels that neither fit has used. */
-    private static Model withUnrelatedPass(
+    static Model withUnrelatedPass(
             Model model,
             List<List<Example>> articles,
             List<Example> uncorrected,

@@ -2,10 +2,10 @@ package org.parasift.train.internal.finetune;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
@@ -21,11 +21,12 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.finetune.SpamAnchors.Neighbour;
 import org.parasift.train.internal.fit.KeyNumbers;
 import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.internal.fit.SparseRow;
 
 /**
  * Fits the regression for texts without an article. It starts from the model's own score, of which it keeps less as the
  * rows increase: a table often follows other conventions than the model, for example for headlines. {@link
- * SpamAnchors} keeps it from forgetting common spam.
+ * SpamAnchors} keeps it from forgetting common spam. The texts are scored once, for fits to any part of them. Thread-safe.
  */
 final class SingleTextFit {
 
@@ -65,53 +66,71 @@ final class SingleTextFit {
     private static final List<Input> INPUTS = List.of(Input.values());
     private static final int FIRST_WORD = FIRST_INPUT + INPUTS.size();
 
+    private final Model start;
+    private final List<Example> texts;
     private final int dimensions;
     private final int maxLength;
-    private final double trust;
     private final List<Row> rows;
     private final List<SingleTextRow> anchors;
 
-    private record Row(SingleTextRow features, boolean isSpam, boolean isSample) {}
+    private record Row(Example text, SingleTextRow features) {
+        boolean isSpam() {
+            return TrainingRow.isSpam(text);
+        }
+
+        boolean isSample() {
+            return text.kind().equals(SAMPLE);
+        }
+    }
 
     /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
     SingleTextFit(Model start, List<Example> texts) {
+        this.start = start;
+        this.texts = texts;
         this.dimensions = ModelImpl.of(start).network().orElseThrow().vectors().size();
         this.maxLength = maxLength(texts);
         long spam = texts.stream().filter(TrainingRow::isSpam).count();
         long story = texts.size() - spam;
-        // An earlier regression already reads the model's score, and is the offset of this one.
-        this.trust = ModelImpl.of(start).singleTexts().isPresent()
-                ? 0
-                : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, story));
         Model general = start.withTemplates(SiteTemplates.NONE);
         ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(general)
                 .withNetworkParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength))));
         this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
-                .map(text -> classifier
-                        .score(text.input())
-                        .singleTextRow()
-                        .map(features -> new Row(
-                                features, TrainingRow.isSpam(text), text.kind().equals(SAMPLE))))
+                .map(text -> classifier.score(text.input()).singleTextRow().map(features -> new Row(text, features)))
                 .flatMap(Optional::stream)
                 .toList();
         this.anchors = spam < MANY_SPAM_ROWS ? anchors(general, classifier) : List.of();
     }
 
-    private List<SingleTextRow> anchors(Model start, ArticleClassifier extractor) {
-        double threshold = threshold(start);
-        List<Neighbour> table = rows.stream()
-                .map(row -> new Neighbour(row.features, !row.isSpam && startingLogOdds(start, row) >= threshold))
-                .toList();
+    private static List<SingleTextRow> anchors(Model start, ArticleClassifier extractor) {
         return SpamAnchors.removedBy(ParagraphClassifier.of(start)).parallelStream()
                 .map(text -> extractor
                         .score(Example.ofText(SAMPLE, text, "spam", "").article())
                         .singleTextRow())
                 .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Returns the anchors that some rows do not overrule. */
+    private List<SingleTextRow> anchorsOf(List<Row> own) {
+        double threshold = threshold(start);
+        List<Neighbour> table = own.stream()
+                .map(row -> new Neighbour(row.features, !row.isSpam() && startingLogOdds(row) >= threshold))
+                .toList();
+        return anchors.stream()
                 .filter(anchor -> !SpamAnchors.isOverruled(anchor, table))
                 .toList();
     }
 
-    private static double startingLogOdds(Model start, Row row) {
+    /** Returns the weight from which the model's score starts. */
+    private double trust(List<Example> own) {
+        long spam = own.stream().filter(TrainingRow::isSpam).count();
+        // An earlier regression already reads the model's score, and is the offset of this one.
+        return ModelImpl.of(start).singleTexts().isPresent()
+                ? 0
+                : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, own.size() - spam));
+    }
+
+    private double startingLogOdds(Row row) {
         return ModelImpl.of(start).singleTexts().isPresent()
                 ? row.features.logOdds()
                 : row.features.inputs()[INPUTS.indexOf(Input.MODEL_SCORE)];
@@ -139,25 +158,31 @@ final class SingleTextFit {
         return Math.max(PARAGRAPH_LENGTH, 2 * lengths[(int) (0.95 * lengths.length)]);
     }
 
-    /** Fits the regression, and adds it to a model with the same network. */
-    Model addTo(Model model) {
+    /** Fits the regression to some of the texts, and adds it to a model with the same network. */
+    Model addTo(Model model, Predicate<Example> isIncluded) {
+        List<Row> own = rows.stream()
+                .filter(row -> row.isSample() || isIncluded.test(row.text))
+                .toList();
+        List<SingleTextRow> ownAnchors = anchorsOf(own);
+        double trust = trust(texts.stream().filter(isIncluded).toList());
         KeyNumbers words = new KeyNumbers();
-        Stream.concat(rows.stream().map(Row::features), anchors.stream())
+        Stream.concat(own.stream().map(Row::features), ownAnchors.stream())
                 .forEach(features -> Arrays.stream(features.keys()).forEach(words::number));
         SubwordColumns subwords =
                 new SubwordColumns(FIRST_WORD + words.size(), dimensions, SUBWORD_SCALE, SUBWORD_SCALE);
         LogisticRegression regression = new LogisticRegression();
         regression.pinOffset(OFFSET, LogisticRegression.FIRMLY);
-        rows.forEach(row -> regression.add(row.isSpam, values(row.features, words, subwords)));
-        List<SortedMap<Integer, Double>> ofAnchors =
-                anchors.stream().map(anchor -> values(anchor, words, subwords)).toList();
+        own.forEach(row -> regression.add(row.isSpam(), values(row.features, trust, words, subwords)));
+        List<SparseRow> ofAnchors = ownAnchors.stream()
+                .map(anchor -> values(anchor, trust, words, subwords))
+                .toList();
         double[] weights = SpamAnchors.weights(ofAnchors, threshold(model), fit(regression, subwords.end()), () -> {
             ofAnchors.forEach(anchor -> regression.add(true, anchor));
             return fit(regression, subwords.end());
         });
 
         List<Double> inputs = IntStream.range(0, INPUTS.size())
-                .mapToObj(i -> start(INPUTS.get(i)) + scale(INPUTS.get(i)) * weights[FIRST_INPUT + i])
+                .mapToObj(i -> start(INPUTS.get(i), trust) + scale(INPUTS.get(i)) * weights[FIRST_INPUT + i])
                 .toList();
         SortedMap<Long, Double> byKey = new TreeMap<>();
         for (long key : words.sorted()) {
@@ -169,23 +194,23 @@ final class SingleTextFit {
                         SingleTextModel.wordWeights(weights[INTERCEPT], byKey),
                         subwords.tuning(weights),
                         maxLength,
-                        knowsOtherLanguages())));
+                        knowsOtherLanguages(own))));
     }
 
     /** Returns the weights as the model applies them: the offset counts fully, and the intercept includes the bias. */
     private static double[] fit(LogisticRegression regression, int columns) {
-        LogisticRegression.Fit fit = regression.fit(columns, COST, 1, TOLERANCE);
+        LogisticRegression.Fit fit = regression.fit(columns, COST, TOLERANCE);
         double[] weights = fit.weights();
         weights[OFFSET] = 1;
         weights[INTERCEPT] += fit.bias();
         return weights;
     }
 
-    private SortedMap<Integer, Double> values(SingleTextRow features, KeyNumbers words, SubwordColumns subwords) {
-        SortedMap<Integer, Double> values = new TreeMap<>(Map.of(INTERCEPT, 1.0));
+    private static SparseRow values(SingleTextRow features, double trust, KeyNumbers words, SubwordColumns subwords) {
+        SparseRow values = new SparseRow().put(INTERCEPT, 1);
         double offset = features.logOdds();
         for (int i = 0; i < INPUTS.size(); i++) {
-            offset += start(INPUTS.get(i)) * features.inputs()[i];
+            offset += start(INPUTS.get(i), trust) * features.inputs()[i];
             values.put(FIRST_INPUT + i, scale(INPUTS.get(i)) * features.inputs()[i]);
         }
         values.put(OFFSET, offset);
@@ -197,7 +222,7 @@ final class SingleTextFit {
     }
 
     /** Returns the weight that an input has before the fit. */
-    private double start(Input input) {
+    private static double start(Input input, double trust) {
         return input == Input.MODEL_SCORE ? trust : 0;
     }
 
@@ -208,9 +233,9 @@ final class SingleTextFit {
         };
     }
 
-    private boolean knowsOtherLanguages() {
+    private static boolean knowsOtherLanguages(List<Row> rows) {
         List<Row> story =
-                rows.stream().filter(row -> !row.isSpam && !row.isSample).toList();
+                rows.stream().filter(row -> !row.isSpam() && !row.isSample()).toList();
         return story.stream().filter(row -> row.features.isOtherLanguage()).count() > OTHER_LANGUAGES * story.size();
     }
 }

@@ -1,15 +1,13 @@
 package org.parasift.train.internal.finetune;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.io.internal.data.Resources;
+import org.parasift.train.internal.fit.SparseRow;
 
 /**
  * Keeps the regression for single texts from forgetting spam of which a table has no examples.
@@ -49,10 +47,16 @@ final class SpamAnchors {
 
     /** Returns whether the user wants to keep text like an anchor: the most similar row corrects the starting model. */
     static boolean isOverruled(SingleTextRow anchor, List<Neighbour> table) {
-        return table.stream()
-                .max(Comparator.comparingDouble(row -> similarity(anchor, row.features)))
-                .filter(Neighbour::isCorrection)
-                .isPresent();
+        double highest = Double.NEGATIVE_INFINITY;
+        boolean isOverruled = false;
+        for (Neighbour row : table) {
+            double similarity = similarity(anchor, row.features);
+            if (similarity > highest) {
+                highest = similarity;
+                isOverruled = row.isCorrection;
+            }
+        }
+        return isOverruled;
     }
 
     /** Returns the cosine of two texts' vectors, times the length of the first. */
@@ -76,8 +80,7 @@ final class SpamAnchors {
      * @param free the weights that the table alone gives
      * @param anchored fits the table together with the anchors
      */
-    static double[] weights(
-            List<SortedMap<Integer, Double>> anchors, double threshold, double[] free, Supplier<double[]> anchored) {
+    static double[] weights(List<SparseRow> anchors, double threshold, double[] free, Supplier<double[]> anchored) {
         if (removes(UNHARMED, anchors, threshold, free)) {
             return free;
         }
@@ -89,20 +92,11 @@ final class SpamAnchors {
                 .orElse(target);
     }
 
-    private static boolean removes(
-            double fraction, List<SortedMap<Integer, Double>> anchors, double threshold, double[] weights) {
+    private static boolean removes(double fraction, List<SparseRow> anchors, double threshold, double[] weights) {
         long removed = anchors.stream()
-                .filter(anchor -> logOdds(anchor, weights) >= threshold)
+                .filter(anchor -> anchor.dot(weights) >= threshold)
                 .count();
         return removed >= fraction * anchors.size();
-    }
-
-    private static double logOdds(SortedMap<Integer, Double> values, double[] weights) {
-        double sum = 0;
-        for (Map.Entry<Integer, Double> value : values.entrySet()) {
-            sum += weights[value.getKey()] * value.getValue();
-        }
-        return sum;
     }
 
     private static double[] between(double[] from, double[] to, double fraction) {

@@ -1,8 +1,11 @@
 package org.parasift.train.internal.finetune;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
@@ -23,15 +26,17 @@ final class TableArticles {
             .filter(text -> text.length() >= 100 && text.chars().allMatch(c -> c < 0x80))
             .toList();
 
-    private TableArticles() {}
+    private final List<List<Example>> articles = new ArrayList<>();
 
-    /** Returns the labelled rows of each article. The texts must be in random order. */
-    static List<List<Example>> of(List<Example> texts, long seed) {
+    /** The text that each labelled row stands for. The hash code of a row would cover its whole article. */
+    private final Map<Example, Example> originals = new IdentityHashMap<>();
+
+    /** Arranges texts, which must be in random order. */
+    TableArticles(List<Example> texts, long seed) {
         Iterator<Example> spam = texts.stream().filter(TrainingRow::isSpam).iterator();
         Iterator<Example> story =
                 texts.stream().filter(text -> !TrainingRow.isSpam(text)).iterator();
         SplittableRandom random = new SplittableRandom(seed);
-        List<List<Example>> articles = new ArrayList<>();
         while (spam.hasNext() || story.hasNext()) {
             List<Example> parts = new ArrayList<>();
             int filler = random.nextInt(FILLER.size() - STORY_PER_ARTICLE);
@@ -43,26 +48,34 @@ final class TableArticles {
             }
             articles.add(joined("texts " + articles.size(), parts));
         }
+    }
+
+    /** Returns the labelled rows of each article. */
+    List<List<Example>> rows() {
         return articles;
+    }
+
+    /** Returns the text that one of the {@link #rows} stands for. */
+    Example text(Example row) {
+        return Objects.requireNonNull(originals.get(row));
     }
 
     private static Example unlabelled(String text) {
         return new Example(Article.of("", List.of(text)), 0, "", "", Sure.NO, "", 0);
     }
 
-    private static List<Example> joined(String id, List<Example> parts) {
+    private List<Example> joined(String id, List<Example> parts) {
         Article article = Article.of(id, parts.stream().map(Example::text).toList());
-        return IntStream.range(0, parts.size())
-                .filter(i -> parts.get(i).isCounted())
-                .mapToObj(i -> new Example(
-                        article,
-                        i,
-                        parts.get(i).label(),
-                        "",
-                        Sure.YES,
-                        "",
-                        parts.get(i).line()))
-                .toList();
+        List<Example> rows = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            Example text = parts.get(i);
+            if (text.isCounted()) {
+                Example row = new Example(article, i, text.label(), "", Sure.YES, "", text.line());
+                originals.put(row, text);
+                rows.add(row);
+            }
+        }
+        return rows;
     }
 
     /** Joins the story rows alone, to show the topic filter what the user's articles are about. */

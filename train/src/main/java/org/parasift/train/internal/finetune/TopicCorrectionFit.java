@@ -1,9 +1,8 @@
 package org.parasift.train.internal.finetune;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -14,6 +13,7 @@ import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.topic.TopicTerms;
 import org.parasift.train.internal.finetune.TopicLabels.Labelled;
 import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.internal.fit.SparseRow;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
@@ -153,19 +153,17 @@ final class TopicCorrectionFit {
         regression.pinOffset(
                 offset, LogisticRegression.FIRMLY + correction.examples().size());
         for (Example example : correction.examples()) {
-            SortedMap<Integer, Double> features = new TreeMap<>();
+            SparseRow features = new SparseRow();
             TopicTerms terms = example.terms();
             for (int i = 0; i < terms.size(); i++) {
-                features.put(correction.feature(terms.key(i)), (double) terms.value(i));
+                features.put(correction.feature(terms.key(i)), terms.value(i));
             }
             features.put(offset, example.evidence().logit() + bias - thresholdLogit);
             // A weight for the class would also apply to the pseudo-examples.
-            long copies = example.isRelevant() ? Math.round(COST_OF_RELEVANT / cost) : 1;
-            for (int copy = 0; copy < copies; copy++) {
-                regression.add(example.isRelevant(), features);
-            }
+            int copies = example.isRelevant() ? (int) Math.round(COST_OF_RELEVANT / cost) : 1;
+            regression.add(example.isRelevant(), features, copies);
         }
-        return regression.fit(offset, cost, 1, TOLERANCE).weights();
+        return Arrays.copyOf(regression.fit(offset + 1, cost, TOLERANCE).weights(), offset);
     }
 
     private double cost(List<Example> examples) {

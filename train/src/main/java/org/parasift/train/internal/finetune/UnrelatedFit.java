@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
@@ -23,6 +21,7 @@ import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.internal.fit.SparseRow;
 
 /**
  * Teaches the pass for unrelated paragraphs the labels that a model does not follow yet.
@@ -175,14 +174,13 @@ final class UnrelatedFit {
         }
 
         void add(boolean isSpam, double offset, TuningFeatures features) {
-            SortedMap<Integer, Double> row = new TreeMap<>(Map.of(OFFSET, offset));
+            SparseRow row = new SparseRow().put(OFFSET, offset);
             columns.put(features, row);
             regression.add(isSpam, row);
         }
 
         UnrelatedTuning solve() {
-            return columns.tuning(
-                    regression.fit(columns.end(), COST, 1, TOLERANCE).weights());
+            return columns.tuning(regression.fit(columns.end(), COST, TOLERANCE).weights());
         }
     }
 }

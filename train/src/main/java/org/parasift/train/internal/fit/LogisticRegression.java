@@ -1,20 +1,11 @@
 package org.parasift.train.internal.fit;
 
+import de.bwaldvogel.liblinear.FeatureNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.parasift.train.internal.tribuo.Provenances;
-import org.tribuo.MutableDataset;
-import org.tribuo.classification.Label;
-import org.tribuo.classification.LabelFactory;
-import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
-import org.tribuo.classification.liblinear.LinearClassificationType;
-import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
-import org.tribuo.common.liblinear.LibLinearModel;
-import org.tribuo.impl.ArrayExample;
-import org.tribuo.provenance.SimpleDataSourceProvenance;
+import org.parasift.train.internal.tribuo.NumberedLibLinear;
+import org.parasift.train.internal.tribuo.NumberedLibLinear.Row;
 
 /** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
 public final class LogisticRegression {
@@ -22,33 +13,28 @@ public final class LogisticRegression {
     public static final int FIRMLY = 160;
 
     private static final int ODDS = 11;
-    private static final int MAX_ITERATIONS = 100;
     private static final double TOLERANCE = 1e-4;
 
     /** Weights are rounded to this step, because LibLinear uses {@code Math.exp}, whose last bit depends on the platform. */
     private static final double STEP = 0x1p-12;
 
-    /** Tribuo sorts features by name, so names have a fixed width that keeps them in numeric order. */
-    private static final int FIRST_NAME = 0x10000000;
-
-    private static final LabelFactory LABELS = new LabelFactory();
-    private static final Label POSITIVE = new Label("positive");
-    private static final Label NEGATIVE = new Label("negative");
-
-    private final MutableDataset<Label> dataset =
-            new MutableDataset<>(new SimpleDataSourceProvenance("labelled articles", LABELS), LABELS);
-    private final List<String> names = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
 
     /** Holds the fitted log-odds of the positive class, and Tribuo's provenance as manifest entries. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
 
-    /** Adds an example from its values by feature number. The numbers start at 0. */
-    public void add(boolean positive, SortedMap<Integer, Double> features) {
-        String[] sortedNames = features.keySet().stream().map(this::name).toArray(String[]::new);
-        double[] values =
-                features.values().stream().mapToDouble(Double::doubleValue).toArray();
-        dataset.add(new ArrayExample<>(positive ? POSITIVE : NEGATIVE, sortedNames, values));
+    /** Adds an example. */
+    public void add(boolean positive, SparseRow features) {
+        add(positive, features, 1);
+    }
+
+    /** Adds an example that counts several times. */
+    public void add(boolean positive, SparseRow features, int copies) {
+        Row row = new Row(positive, features.nodes());
+        for (int copy = 0; copy < copies; copy++) {
+            rows.add(row);
+        }
     }
 
     /**
@@ -57,49 +43,35 @@ public final class LogisticRegression {
      */
     public void pinOffset(int feature, int rounds) {
         double logOdds = StrictMath.log(ODDS);
+        FeatureNode[] likely = new SparseRow().put(feature, logOdds).nodes();
+        FeatureNode[] unlikely = new SparseRow().put(feature, -logOdds).nodes();
         for (int i = 0; i < rounds * (ODDS + 1); i++) {
             boolean right = i % (ODDS + 1) != 0;
-            add(right, new TreeMap<>(Map.of(feature, logOdds)));
-            add(!right, new TreeMap<>(Map.of(feature, -logOdds)));
+            rows.add(new Row(right, likely));
+            rows.add(new Row(!right, unlikely));
         }
-    }
-
-    private String name(int feature) {
-        while (names.size() <= feature) {
-            names.add(Integer.toHexString(FIRST_NAME + names.size()));
-        }
-        return names.get(feature);
     }
 
     /**
      * Fits the examples, which must include both classes.
      *
-     * @param features the length of the returned weight vector
+     * @param features the number of features, which no column of an example reaches
      * @param cost the inverse of the regularization strength
-     * @param negativeWeight the weight of a negative example relative to a positive one
      */
-    public Fit fit(int features, double cost, float negativeWeight) {
-        return fit(features, cost, negativeWeight, TOLERANCE);
+    public Fit fit(int features, double cost) {
+        return fit(features, cost, TOLERANCE);
     }
 
     /** Fits the examples until the gradient has shrunk by the factor {@code tolerance}. */
-    public Fit fit(int features, double cost, float negativeWeight, double tolerance) {
-        LibLinearClassificationTrainer trainer = new LibLinearClassificationTrainer(
-                new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, tolerance);
-        if (negativeWeight != 1) {
-            trainer.setLabelWeights(Map.of(NEGATIVE, negativeWeight));
-        }
-        LibLinearModel<Label> model = trainer.train(dataset);
-        de.bwaldvogel.liblinear.Model solved = model.getInnerModels().get(0);
-        // LibLinear has one weight vector, which favours the label that it lists first.
-        int sign = solved.getLabels()[0] == model.getOutputIDInfo().getID(POSITIVE) ? 1 : -1;
-        double[] fitted = solved.getFeatureWeights();
+    public Fit fit(int features, double cost, double tolerance) {
+        FeatureNode bias = new FeatureNode(features + 1, 1);
+        rows.forEach(row -> row.nodes()[row.nodes().length - 1] = bias);
+        NumberedLibLinear.Solution solution = NumberedLibLinear.solve(rows, features, cost, tolerance);
         double[] weights = new double[features];
-        for (int feature = 0; feature < Math.min(features, names.size()); feature++) {
-            int id = model.getFeatureIDMap().getID(names.get(feature));
-            weights[feature] = id < 0 ? 0 : rounded(sign * fitted[id]);
+        for (int feature = 0; feature < features; feature++) {
+            weights[feature] = rounded(solution.weights()[feature]);
         }
-        return new Fit(rounded(sign * fitted[model.getFeatureIDMap().size()]), weights, Provenances.of(model));
+        return new Fit(rounded(solution.weights()[features]), weights, solution.provenance());
     }
 
     private static double rounded(double weight) {

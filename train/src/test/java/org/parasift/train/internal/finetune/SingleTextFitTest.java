@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -52,6 +55,31 @@ class SingleTextFitTest {
     private static Corpus example(String name) throws IOException {
         return CorpusReader.readCsv(
                 Path.of(System.getProperty("parasift.root", ".."), "docs/examples", name), CsvColumns.USUAL);
+    }
+
+    @Test
+    void aFoldOfAnAnalyzedTableLearnsOnlyItsOwnRows() throws IOException {
+        Corpus corpus = example("paragraphs.csv");
+        List<Example> part = Stream.concat(
+                        corpus.counted().stream().filter(TrainingRow::isSpam).limit(20),
+                        corpus.counted().stream()
+                                .filter(row -> !TrainingRow.isSpam(row))
+                                .limit(20))
+                .toList();
+        FineTuner tuner = new FineTuner(ParagraphClassifier.builtIn().model(), 1);
+
+        Model fold = tuner.table(corpus).fit(part);
+
+        Model alone = tuner.fitTexts(part);
+        assertThat(wordsOfSingleTexts(fold)).isEqualTo(wordsOfSingleTexts(alone));
+        assertThat(wordsOfSingleTexts(fold))
+                .hasSizeLessThan(wordsOfSingleTexts(taught.model()).size());
+        assertThat(fold.manifest()).containsEntry("fineTuning.paragraphs", Integer.toString(part.size()));
+    }
+
+    private static List<Long> wordsOfSingleTexts(Model model) {
+        LinearWeights words = ModelImpl.of(model).singleTexts().orElseThrow().words();
+        return IntStream.range(0, words.rows()).mapToObj(words::key).toList();
     }
 
     @Test
