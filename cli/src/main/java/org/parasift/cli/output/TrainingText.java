@@ -204,16 +204,16 @@ public final class TrainingText {
         for (Choice.Tried one : choice.tried()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%-12s%.4f    %.4f  %s, recipe %s\n",
+                    "%-12s%.4f    %.4f  %s\n",
                     one.candidate().equals(choice.best()) ? "chosen" : "",
                     one.accuracy(),
                     one.macroF1(),
-                    one.candidate().trainer(),
-                    one.candidate().name()));
+                    one.description()));
         }
         Choice.Tried first = choice.tried().get(0);
         if (first.candidate().equals(choice.best())
-                && choice.tried().stream().anyMatch(other -> other.accuracy() > first.accuracy())) {
+                && choice.tried().stream()
+                        .anyMatch(other -> !other.isDropped() && other.accuracy() > first.accuracy())) {
             text.append(
                     "          The first settings are preferred, and the lead of the others is within the noise.\n");
         }

@@ -394,6 +394,11 @@ public final class TrainCommand extends BaseCommand {
         }
 
         @Override
+        public boolean readsFoldModels() {
+            return findings != null;
+        }
+
+        @Override
         public void fold(Optional<Model> model, List<Prediction> predictions) {
             if (findings != null) {
                 findings.add(model, predictions);

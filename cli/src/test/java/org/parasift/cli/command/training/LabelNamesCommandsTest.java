@@ -125,7 +125,7 @@ class LabelNamesCommandsTest {
                         .succeeded()
                         .out())
                 .contains("chosen    fine-tuned", "labels junk, news");
-        assertThat(ModelFile.read(model).manifest()).containsKeys("choice.003", "labelThresholds", "scores.f1.junk");
+        assertThat(ModelFile.read(model).manifest()).containsKeys("labelThresholds", "scores.f1.junk");
         run("adapt", articles, "--unlabelled", articles, "-m", model, "--anyway", "-o", adapted)
                 .succeeded();
         assertThat(ModelFile.read(adapted).labels()).isEqualTo(List.of("junk", "news"));

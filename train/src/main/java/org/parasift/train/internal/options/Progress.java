@@ -13,6 +13,11 @@ public interface Progress {
     /** Reports that the step described by {@code what} begins, after {@code done} steps out of {@code of}. */
     void step(String what, int done, int of);
 
+    /** Returns whether {@link #fold} reads the models. If not, a run may release them early, and pass none. */
+    default boolean readsFoldModels() {
+        return false;
+    }
+
     /** Reports a fold's predictions and the model fitted on the other folds, which is empty if they have only one label. */
     default void fold(Optional<Model> model, List<Prediction> predictions) {}
 }

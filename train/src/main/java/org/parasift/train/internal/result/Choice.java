@@ -16,8 +16,19 @@ public record Choice(List<Tried> tried, Candidate best) {
         tried = List.copyOf(tried);
     }
 
-    /** A candidate's accuracy and macro F1 on held-out folds. */
-    public record Tried(Candidate candidate, double accuracy, double macroF1) {}
+    /**
+     * A candidate's accuracy and macro F1 on held-out folds.
+     *
+     * @param folds the number of folds that the scores cover
+     * @param isDropped whether the candidate had lost before the last fold
+     */
+    public record Tried(Candidate candidate, double accuracy, double macroF1, int folds, boolean isDropped) {
+        /** Names the settings, and says if the scores cover only some folds. */
+        public String description() {
+            return candidate.trainer() + ", recipe " + candidate.name()
+                    + (isDropped ? " (dropped after " + folds + " folds)" : "");
+        }
+    }
 
     /** Adds the candidates to the contents of the metrics file. */
     public void addTo(ObjectNode metrics) {
@@ -28,6 +39,7 @@ public record Choice(List<Tried> tried, Candidate best) {
                     .put("recipe", one.candidate().name())
                     .put("accuracy", one.accuracy())
                     .put("macroF1", one.macroF1())
+                    .put("folds", one.folds())
                     .put("chosen", one.candidate().equals(best));
         }
     }
@@ -35,13 +47,8 @@ public record Choice(List<Tried> tried, Candidate best) {
     /** Describes each candidate in one line that starts with its scores. */
     public List<String> lines() {
         return tried.stream()
-                .map(one -> String.format(
-                        Locale.ROOT,
-                        "%.4f %.4f %s, recipe %s",
-                        one.accuracy(),
-                        one.macroF1(),
-                        one.candidate().trainer(),
-                        one.candidate().name()))
+                .map(one ->
+                        String.format(Locale.ROOT, "%.4f %.4f %s", one.accuracy(), one.macroF1(), one.description()))
                 .toList();
     }
 }

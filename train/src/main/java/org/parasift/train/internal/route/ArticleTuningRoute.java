@@ -16,13 +16,11 @@ import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingOptions;
-import org.parasift.train.internal.result.Choice;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.route.ArticleComparison.HeldOut;
 import org.parasift.train.internal.route.Objections.Change;
-import org.parasift.train.internal.scratch.Candidates;
 import org.parasift.train.internal.scratch.LinearTraining;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.TopicSetting;
@@ -56,7 +54,7 @@ final class ArticleTuningRoute implements Route {
         progress.step("training from scratch", 2, STEPS);
         Candidate settings = Candidate.fast(corpus);
         List<Fold> scratchFolds = new ArrayList<>();
-        ScoredModel scratch = LinearTraining.of(corpus, settings, options)
+        ScoredModel scratch = LinearTraining.of(corpus, () -> options.split(corpus), settings, options)
                 .train(LabelOptions.MOST_PROBABLE, List.of(), Progress.NONE, scratchFolds::add);
 
         progress.step("cross-validating the fine-tuned model", 3, STEPS);
@@ -66,19 +64,15 @@ final class ArticleTuningRoute implements Route {
             progress.step("cross-validating by site", 4, STEPS);
             return HeldOut.of(
                     tuned,
-                    LinearTraining.of(corpus, sites, settings, options).crossValidate(LabelOptions.MOST_PROBABLE),
+                    LinearTraining.of(corpus, () -> sites, settings, options).crossValidate(LabelOptions.MOST_PROBABLE),
                     tuned.knowsAllArticles() ? List.of() : tuned.crossValidate(sites));
         });
         ModelSelection selection =
                 new ArticleComparison(tuned, heldOut, bySite, options).select(data.asCandidate(base.name()));
         boolean isTuned = selection.fineTuned();
 
-        // With other names than the standard ones, the files list the settings that --from-scratch would compare.
-        Candidates.Selected compared = Candidates.defaults(data.corpus()).select(data.corpus(), options, Progress.NONE);
-
         progress.step("writing", 5, STEPS);
-        ScoredModel chosen = data.named(isTuned ? tuned.scored(scratch.split(), tunedFolds) : scratch.withRemovals())
-                .withChoice(compared.lines());
+        ScoredModel chosen = data.named(isTuned ? tuned.scored(scratch.split(), tunedFolds) : scratch.withRemovals());
         for (Fold fold : isTuned ? tunedFolds : scratchFolds) {
             data.report(fold.model(), isTuned ? tuned.scorable(fold.predictions()) : fold.predictions(), progress);
         }
@@ -90,11 +84,7 @@ final class ArticleTuningRoute implements Route {
                 data.corpus(),
                 chosen.warned(warnings(tuned, objection, isTuned)).finished(data.columns()),
                 data.named(isTuned ? tuned.learner() : settings.learner(options.seed())),
-                metrics(
-                        chosen,
-                        tuned.knowsAllArticles() ? Optional.of(scratch) : Optional.empty(),
-                        selection,
-                        compared.choice()),
+                metrics(chosen, tuned.knowsAllArticles() ? Optional.of(scratch) : Optional.empty(), selection),
                 data.named(base),
                 selection,
                 selection,
@@ -144,8 +134,7 @@ final class ArticleTuningRoute implements Route {
     }
 
     /** Adds the comparison. The scores of a {@code substitute} from scratch stand in if the fine-tuned model has no held-out ones. */
-    private ObjectNode metrics(
-            ScoredModel chosen, Optional<ScoredModel> substitute, ModelSelection selection, Optional<Choice> choice) {
+    private ObjectNode metrics(ScoredModel chosen, Optional<ScoredModel> substitute, ModelSelection selection) {
         ObjectNode json = chosen.metrics();
         substitute.ifPresent(scratch -> {
             json.remove("decisions");
@@ -153,7 +142,6 @@ final class ArticleTuningRoute implements Route {
         });
         json.put("scoresOf", substitute.isPresent() ? ModelSelection.FROM_SCRATCH : selection.chosen());
         selection.writeTo(json.putObject("selection"));
-        choice.ifPresent(made -> made.addTo(json));
         return json;
     }
 }

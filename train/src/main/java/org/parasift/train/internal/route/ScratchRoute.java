@@ -37,10 +37,11 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
     @Override
     public Outcome.FromScratch train(Progress progress) {
         Corpus corpus = data.corpus();
-        Candidates.Selected selected = Candidates.of(corpus, options).select(corpus, options, progress);
+        Candidates.Selected selected =
+                Candidates.of(corpus, options).select(corpus, () -> options.split(corpus), options, progress);
         // Progress counts the final run as the last part of the work, after one part for each candidate that was tried.
         int tried = selected.lines().size();
-        ScoredModel scored = LinearTraining.of(corpus, selected.best(), options)
+        ScoredModel scored = selected.training()
                 .train(
                         labelOptions(),
                         selected.lines(),
@@ -90,7 +91,7 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
 
     private Scores scores(Candidate settings, Split split) {
         List<Prediction> heldOut =
-                LinearTraining.of(data.corpus(), split, settings, options).crossValidate(labelOptions());
+                LinearTraining.of(data.corpus(), () -> split, settings, options).crossValidate(labelOptions());
         return Scores.of(data.corpus().labels(), heldOut, options.seed(), Intervals.NONE);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinTask;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -20,6 +21,7 @@ import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
 import org.parasift.train.internal.eval.PairedComparison;
 import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.finetune.TableTuner;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -30,7 +32,6 @@ import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.route.Objections.Change;
 import org.parasift.train.internal.scratch.Candidates;
-import org.parasift.train.internal.scratch.LinearTraining;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
@@ -50,6 +51,8 @@ final class TextTuningRoute implements Route {
     /** The data with the standard labels. */
     private final Corpus corpus;
 
+    private final List<String> labels;
+
     /** The options for that data, whose label {@code spam} is removed without being named. */
     private final LabelOptions labelOptions;
 
@@ -57,6 +60,7 @@ final class TextTuningRoute implements Route {
         this.data = data;
         this.options = options;
         this.corpus = data.standard();
+        this.labels = corpus.labels();
         this.labelOptions = new LabelOptions(options.labels().choosesThresholds(), List.of());
     }
 
@@ -67,19 +71,24 @@ final class TextTuningRoute implements Route {
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base.model(), options.seed());
         List<Example> leftOut = new ArrayList<>();
-        Model tuned = tuner.fit(corpus, leftOut::add);
+        TableTuner table = tuner.table(corpus);
+        // The final fit is independent of the folds, so it runs beside them.
+        ForkJoinTask<Model> onAll =
+                ForkJoinTask.adapt(() -> table.fit(corpus, leftOut::add)).fork();
 
         progress.step("cross-validating the fine-tuned model", 2, STEPS);
-        ThresholdChoice thresholds =
-                crossValidate(tuner, split, ModelImpl.of(tuned).singleTexts().isPresent(), progress);
-        List<Prediction> ofTuned = thresholds.predictions();
+        List<List<Prediction>> folds = crossValidate(table, split, progress);
 
         progress.step("training from scratch", 3, STEPS);
-        Candidates.Selected scratch = Candidates.defaults(corpus).select(corpus, options, Progress.NONE);
-        List<Prediction> ofScratch =
-                LinearTraining.of(corpus, split, scratch.best(), options).crossValidate(labelOptions);
+        Candidates.Selected scratch = Candidates.defaults(corpus).select(corpus, () -> split, options, Progress.NONE);
+        List<Prediction> ofScratch = scratch.training().crossValidate(labelOptions);
+        Model tuned = onAll.join();
+        boolean allowsThresholds = ModelImpl.of(tuned).singleTexts().isPresent();
+        ThresholdChoice thresholds =
+                ThresholdChoice.of(folds, labels, allowsThresholds ? labelOptions : LabelOptions.MOST_PROBABLE);
+        List<Prediction> ofTuned = thresholds.predictions();
         List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
-        List<Prediction> ofBase = Fold.of(base.model(), corpus.labels(), rows).predictions();
+        List<Prediction> ofBase = Fold.of(base.model(), labels, rows).predictions();
 
         progress.step("writing", 4, STEPS);
         DecisionPolicy basePolicy = base.model().policy();
@@ -94,7 +103,7 @@ final class TextTuningRoute implements Route {
         List<String> warnings = warnings(base, ofTuned, ofScratch);
         objection.ifPresent(found -> warnings.add(0, found + "."));
 
-        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
+        Evaluation evaluation = Evaluation.of(labels, corpus, ofTuned, List.of(), tuned.policy());
         ScoredModel scored = data.named(
                 ScoredModel.fineTuned(thresholds.applyTo(tuned), base.name(), corpus, options.seed(), split, evaluation)
                         .withChoice(scratch.lines())
@@ -112,17 +121,17 @@ final class TextTuningRoute implements Route {
                 objection);
     }
 
-    private ThresholdChoice crossValidate(FineTuner tuner, Split split, boolean allowsThresholds, Progress progress) {
+    private List<List<Prediction>> crossValidate(TableTuner table, Split split, Progress progress) {
         List<List<Prediction>> folds = new ArrayList<>();
         CrossValidator.DEFAULT.run(
                 split.folds(),
-                fold -> Fold.of(tuner.fitTexts(split.train(fold)), corpus.labels(), split.test(fold)),
+                fold -> Fold.of(table.fit(split.train(fold)), labels, split.test(fold)),
                 first -> {},
                 fold -> {
                     data.report(fold.model(), fold.predictions(), progress);
                     folds.add(fold.predictions());
                 });
-        return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? labelOptions : LabelOptions.MOST_PROBABLE);
+        return folds;
     }
 
     private static ObjectNode metrics(
@@ -145,20 +154,17 @@ final class TextTuningRoute implements Route {
     }
 
     private List<Prediction> decided(List<Prediction> rows, DecisionPolicy policy) {
-        return rows.stream()
-                .map(row -> row.withDecidedLabel(corpus.labels(), policy))
-                .toList();
+        return rows.stream().map(row -> row.withDecidedLabel(labels, policy)).toList();
     }
 
     private Decisions removals(List<Prediction> rows, DecisionPolicy policy) {
-        return Decisions.of(corpus.labels(), rows, policy).orElseThrow();
+        return Decisions.of(labels, rows, policy).orElseThrow();
     }
 
     /** A label threshold above 0.5 raises the drop threshold of a linear model, so it removes only what it labels spam. */
     private Decisions removalsFromScratch(List<Prediction> rows) {
         return counts(rows.stream()
-                .map(row ->
-                        row.label().equals(SPAM) ? row.withDecidedLabel(corpus.labels(), DecisionPolicy.STANDARD) : row)
+                .map(row -> row.label().equals(SPAM) ? row.withDecidedLabel(labels, DecisionPolicy.STANDARD) : row)
                 .toList());
     }
 
@@ -179,7 +185,7 @@ final class TextTuningRoute implements Route {
                     + " model, so its score and the fine-tuned score are optimistically biased.");
         }
         if (counts(ofScratch).f1() > counts(ofTuned).f1()
-                && PairedComparison.of(corpus.labels(), ofTuned, ofScratch, SamplingUnits.of(corpus), options.seed())
+                && PairedComparison.of(labels, ofTuned, ofScratch, SamplingUnits.of(corpus), options.seed())
                         .isClear()) {
             warnings.add("the model from scratch labels these texts clearly better. If you do not need to clean"
                     + " articles, train with --from-scratch.");

@@ -3,7 +3,7 @@ package org.parasift.train.internal.scratch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
@@ -14,7 +14,6 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
@@ -23,7 +22,7 @@ import org.parasift.train.internal.result.Choice;
 
 /**
  * Lists the trainers and recipes that a run from scratch compares, and selects one by cross-validation. The most accurate
- * wins, or the first in a tie.
+ * wins, or the first in a tie. If the first is preferred, another one is dropped as soon as it is unlikely to replace it.
  *
  * @param prefersFirst whether these are defaults, of which another one must be clearly better than the first
  */
@@ -31,12 +30,18 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
     /** The standard errors by which a candidate must lead a preferred one. */
     private static final double CLEAR_LEAD = 1.5;
 
+    /** The one-sided 95% quantile of the normal distribution. */
+    private static final double UNLIKELY = 1.645;
+
+    /** No candidate is dropped on fewer held-out rows, whose folds take little time anyway. */
+    private static final int MIN_ROWS_TO_DROP = 500;
+
     public Candidates {
         all = List.copyOf(all);
     }
 
-    /** The settings to train with, and the comparison if there were several. */
-    public record Selected(Candidate best, Optional<Choice> choice) {
+    /** The settings to train with, their training with the folds that are already fitted, and the comparison if there were several. */
+    public record Selected(Candidate best, LinearTraining training, Optional<Choice> choice) {
         /** Describes the compared settings for the manifest. */
         public List<String> lines() {
             return choice.map(Choice::lines).orElse(List.of());
@@ -99,41 +104,67 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
     }
 
     /** Cross-validates the candidates, unless there is only one. Progress leaves one step for the final run, and gets no folds. */
-    public Selected select(Corpus corpus, TrainingOptions options, Progress progress) {
+    public Selected select(Corpus corpus, Supplier<Split> split, TrainingOptions options, Progress progress) {
         if (all.size() == 1) {
-            return new Selected(all.get(0), Optional.empty());
+            return new Selected(all.get(0), LinearTraining.of(corpus, split, all.get(0), options), Optional.empty());
         }
-        Split split = options.split(corpus);
-        List<Choice.Tried> tried = new ArrayList<>();
-        @Nullable ExtractedRows rows = null;
-        List<Prediction> first = List.of();
+        progress.step("trying 1 of " + all.size(), 0, all.size() + 1);
+        LinearTraining latest = LinearTraining.of(corpus, split, all.get(0), options)
+                .validated(progress.readsFoldModels(), any -> false);
+        List<Prediction> first = latest.uncalibrated();
+        List<Choice.Tried> tried = new ArrayList<>(List.of(scored(all.get(0), latest)));
+        LinearTraining ofBest = latest;
         int best = 0;
-        for (Candidate candidate : all) {
-            progress.step("trying " + (tried.size() + 1) + " of " + all.size(), tried.size(), all.size() + 1);
-            if (rows == null || !rows.recipe().equals(candidate.recipe())) {
-                rows = new ExtractedRows(corpus.counted(), candidate.recipe());
-            }
-            List<Prediction> predictions =
-                    new LinearTraining(corpus, split, rows, candidate.trainer(), options).uncalibrated();
-            first = tried.isEmpty() ? predictions : first;
-            Scores scores = Scores.of(corpus.labels(), predictions, options.seed(), Intervals.NONE);
-            tried.add(new Choice.Tried(candidate, scores.accuracy(), scores.macroF1()));
-            if (scores.accuracy() > tried.get(best).accuracy()
-                    && leads(predictions, first, prefersFirst ? CLEAR_LEAD : 0)) {
-                best = tried.size() - 1;
+        for (int i = 1; i < all.size(); i++) {
+            progress.step("trying " + (i + 1) + " of " + all.size(), i, all.size() + 1);
+            latest = latest.with(all.get(i))
+                    .validated(progress.readsFoldModels(), sofar -> prefersFirst && hasLost(sofar, first));
+            Choice.Tried own = scored(all.get(i), latest);
+            tried.add(own);
+            if (!own.isDropped()
+                    && own.accuracy() > tried.get(best).accuracy()
+                    && lead(latest.uncalibrated(), first) > (prefersFirst ? CLEAR_LEAD : 0)) {
+                best = i;
+                ofBest = latest;
             }
         }
-        return new Selected(all.get(best), Optional.of(new Choice(tried, all.get(best))));
+        return new Selected(all.get(best), ofBest, Optional.of(new Choice(tried, all.get(best))));
     }
 
-    /** Applies McNemar's statistic to the rows that exactly one candidate classifies correctly. */
-    private static boolean leads(List<Prediction> one, List<Prediction> other, double standardErrors) {
+    private static Choice.Tried scored(Candidate candidate, LinearTraining training) {
+        Scores scores = Scores.of(
+                training.corpus().labels(),
+                training.uncalibrated(),
+                training.options().seed(),
+                Intervals.NONE);
+        int folds = training.fitted().size();
+        return new Choice.Tried(
+                candidate,
+                scores.accuracy(),
+                scores.macroF1(),
+                folds,
+                folds < training.split().folds());
+    }
+
+    /**
+     * Returns whether a candidate has less than a 5% chance of a clear lead on all rows, given its predictions for the first
+     * ones. If it leads by z on the fraction t of the rows, its final lead is normal with the mean z / sqrt(t) and the variance
+     * (1 - t) / t.
+     */
+    static boolean hasLost(List<Prediction> some, List<Prediction> first) {
+        double fraction = (double) some.size() / first.size();
+        return some.size() >= MIN_ROWS_TO_DROP
+                && lead(some, first) < CLEAR_LEAD * Math.sqrt(fraction) - UNLIKELY * Math.sqrt(1 - fraction);
+    }
+
+    /** Returns McNemar's statistic, in standard errors, on the rows of {@code one} that exactly one candidate classifies correctly. */
+    private static double lead(List<Prediction> one, List<Prediction> other) {
         int wins = 0;
         int losses = 0;
         for (int i = 0; i < one.size(); i++) {
             wins += other.get(i).isWrong() && !one.get(i).isWrong() ? 1 : 0;
             losses += one.get(i).isWrong() && !other.get(i).isWrong() ? 1 : 0;
         }
-        return wins - losses > standardErrors * Math.sqrt(wins + losses);
+        return (wins - losses) / Math.sqrt(Math.max(1, wins + losses));
     }
 }

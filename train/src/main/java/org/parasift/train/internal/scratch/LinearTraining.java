@@ -2,10 +2,13 @@ package org.parasift.train.internal.scratch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
@@ -29,27 +32,54 @@ import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.result.TrainingManifest;
 import org.parasift.train.internal.tuning.LabelOptions;
 
-/** Cross-validates, calibrates and fits a model on the counted rows. The same data and options give the same model on any machine. */
+/**
+ * Cross-validates, calibrates and fits a model on the counted rows. The same data and options give the same model on any machine.
+ *
+ * @param fitted the first folds, which are already fitted
+ */
 public record LinearTraining(
-        Corpus corpus, Split split, ExtractedRows rows, TrainerSpec trainer, TrainingOptions options) {
+        Corpus corpus,
+        Split split,
+        ExtractedRows rows,
+        TrainerSpec trainer,
+        TrainingOptions options,
+        List<Fold> fitted) {
     /** Besides the folds, progress counts reading the data, the final fit, and writing. */
     private static final int OTHER_STEPS = 3;
 
-    /** Prepares to train on the folds that the options select. */
-    public static LinearTraining of(Corpus corpus, Candidate settings, TrainingOptions options) {
+    /** Prepares to train on given folds. */
+    public static LinearTraining of(Corpus corpus, Supplier<Split> folds, Candidate settings, TrainingOptions options) {
         settings.recipe().compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
         ForkJoinTask<ExtractedRows> extraction = ForkJoinTask.adapt(
                         () -> new ExtractedRows(corpus.counted(), settings.recipe()))
                 .fork();
-        Split split = options.split(corpus);
-        return new LinearTraining(corpus, split, extraction.join(), settings.trainer(), options);
+        Split split = folds.get();
+        return new LinearTraining(corpus, split, extraction.join(), settings.trainer(), options, List.of());
     }
 
-    /** Prepares to train on given folds. */
-    public static LinearTraining of(Corpus corpus, Split split, Candidate settings, TrainingOptions options) {
-        return new LinearTraining(
-                corpus, split, new ExtractedRows(corpus.counted(), settings.recipe()), settings.trainer(), options);
+    /** Prepares to train with other settings on the same folds. The features are reused if the recipe is the same. */
+    LinearTraining with(Candidate other) {
+        ExtractedRows own =
+                rows.recipe().equals(other.recipe()) ? rows : new ExtractedRows(corpus.counted(), other.recipe());
+        return new LinearTraining(corpus, split, own, other.trainer(), options, List.of());
+    }
+
+    /**
+     * Fits the folds in batches, and keeps them for {@link #train} and {@link #crossValidate}.
+     *
+     * @param isEnough receives the {@link #uncalibrated} predictions after each batch, and says whether to stop
+     */
+    LinearTraining validated(boolean keepsModels, Predicate<List<Prediction>> isEnough) {
+        List<Fold> done = new ArrayList<>();
+        do {
+            int first = done.size();
+            int batch = Math.min(CrossValidator.DEFAULT.threads(), split.folds() - first);
+            for (Fold fold : CrossValidator.DEFAULT.map(batch, i -> fold(first + i))) {
+                done.add(keepsModels ? fold : new Fold(Optional.empty(), fold.predictions()));
+            }
+        } while (done.size() < split.folds() && !isEnough.test(predictions(done)));
+        return new LinearTraining(corpus, split, rows, trainer, options, done);
     }
 
     /**
@@ -122,9 +152,13 @@ public record LinearTraining(
         return ThresholdChoice.of(calibrated.folds(), corpus.labels(), labels).predictions();
     }
 
-    /** Returns out-of-fold predictions without calibration or thresholds, fold by fold. */
+    /** Returns the predictions of the {@link #fitted} folds without calibration or thresholds, fold by fold. */
     List<Prediction> uncalibrated() {
-        return heldOut(fold -> {}, fold -> {}).stream().flatMap(List::stream).toList();
+        return predictions(fitted);
+    }
+
+    private static List<Prediction> predictions(List<Fold> folds) {
+        return folds.stream().flatMap(fold -> fold.predictions().stream()).toList();
     }
 
     private List<List<Prediction>> heldOut(IntConsumer begins, Consumer<Fold> done) {
@@ -136,6 +170,9 @@ public record LinearTraining(
 
     /** Fold models are compacted like the final one, so that the calibration and scores hold for it. */
     private Fold fold(int fold) {
+        if (fold < fitted.size()) {
+            return fitted.get(fold);
+        }
         List<Example> train = split.train(fold);
         return CrossValidator.canTrain(train)
                 ? Fold.of(compact(rows.fit(train, trainer, options.seed())), corpus.labels(), split.test(fold))

@@ -61,6 +61,11 @@ class ReportTest {
             public void step(String what, int done, int of) {}
 
             @Override
+            public boolean readsFoldModels() {
+                return true;
+            }
+
+            @Override
             public void fold(Optional<Model> model, List<Prediction> predictions) {
                 findings.add(model, predictions);
             }

@@ -56,8 +56,10 @@ class DefaultSettingsTest {
     }
 
     private static String best(Candidates candidates, int rows) {
+        Corpus corpus = texts(rows);
+        TrainingOptions options = TrainingOptions.builder().build();
         return candidates
-                .select(texts(rows), TrainingOptions.builder().build(), Progress.NONE)
+                .select(corpus, () -> options.split(corpus), options, Progress.NONE)
                 .best()
                 .name();
     }
