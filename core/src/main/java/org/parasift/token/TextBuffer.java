@@ -47,9 +47,6 @@ final class TextBuffer {
     /** The position of each character before {@link #normalize}. */
     private int[] sources = new int[0];
 
-    /** The rows that need the second pass of {@link WordHashes}. */
-    int[] rows = new int[SIZE];
-
     private final CharsetDecoder ascii = StandardCharsets.US_ASCII.newDecoder();
     private final CharsetEncoder latin1 = StandardCharsets.ISO_8859_1.newEncoder();
     private CharBuffer charBuffer = CharBuffer.wrap(chars);
@@ -64,7 +61,6 @@ final class TextBuffer {
     void grow() {
         chars = Arrays.copyOf(chars, capacity() * 2 + PADDING);
         bytes = new byte[chars.length];
-        rows = new int[chars.length];
         charBuffer = CharBuffer.wrap(chars);
         byteBuffer = ByteBuffer.wrap(bytes);
     }

@@ -30,13 +30,26 @@ final class WordHashes {
             do {
                 row = Math.min(row + GROUP, into.size);
             } while (row < into.size && isForeign(buffer, into, row, shift) == foreign);
-            int count = foreign ? foreign(buffer, into, first, row, shift) : ascii(buffer, into, first, row, shift);
-            for (int i = 0; i < count; i++) {
-                int other = buffer.rows[i];
-                int start = into.start(other) - shift;
-                int end = into.end(other) - shift;
-                into.hashes[other] = foreign ? TokenHash.ofBmp(buffer.chars, start, end) : any(buffer, start, end);
+            if (!foreign) {
+                buffer.narrow(into.start(first) - shift, into.end(row - 1) - shift);
             }
+            for (int at = first; at < row; at += Long.SIZE) {
+                batch(buffer, into, at, Math.min(at + Long.SIZE, row), shift, foreign);
+            }
+        }
+    }
+
+    /**
+     * Hashes up to 64 rows. The first pass returns a bit for each row that needs the second, the lowest for the last
+     * row. That is 5% faster in FoldHashBench than listing the rows in an array.
+     */
+    private static void batch(TextBuffer buffer, Tokens into, int from, int to, int shift, boolean foreign) {
+        long others = foreign ? foreign(buffer, into, from, to, shift) : ascii(buffer, into, from, to, shift);
+        for (; others != 0; others &= others - 1) {
+            int row = to - 1 - Long.numberOfTrailingZeros(others);
+            int start = into.start(row) - shift;
+            int end = into.end(row) - shift;
+            into.hashes[row] = foreign ? TokenHash.ofBmp(buffer.chars, start, end) : any(buffer, start, end);
         }
     }
 
@@ -45,22 +58,19 @@ final class WordHashes {
     }
 
     /** Hashes short ASCII words and records the others for the second pass. */
-    private static int ascii(TextBuffer buffer, Tokens into, int from, int to, int shift) {
-        buffer.narrow(into.start(from) - shift, into.end(to - 1) - shift);
+    private static long ascii(TextBuffer buffer, Tokens into, int from, int to, int shift) {
         byte[] bytes = buffer.bytes;
         int[] bounds = into.bounds;
         long[] hashes = into.hashes;
-        int[] others = buffer.rows;
-        int count = 0;
+        long others = 0;
         for (int row = from; row < to; row++) {
             int start = bounds[2 * row] - shift;
             int length = bounds[2 * row + 1] - shift - start;
-            others[count] = row;
-            long word = ((long) EIGHT.get(bytes, start) | SMALL) & (-1L >>> (64 - 8 * Math.min(length, 8)));
+            long word = ((long) EIGHT.get(bytes, start) | SMALL) & (-1L >>> (64 - 8 * length));
             hashes[row] = TokenHash.mix(TokenHash.NARROW ^ word);
-            count += (int) ((8 - length | -(beyondAscii(word) >>> 1)) >>> 63);
+            others = others << 1 | (8 - length | -(beyondAscii(word) >>> 1)) >>> 63;
         }
-        return count;
+        return others;
     }
 
     /** Returns nonzero if one of eight bytes, after applying {@link #SMALL}, is non-ASCII or an underscore. */
@@ -83,16 +93,14 @@ final class WordHashes {
     }
 
     /** Hashes up to eight characters both as bytes and as 16-bit units, then selects one result without branching. */
-    private static int foreign(TextBuffer buffer, Tokens into, int from, int to, int shift) {
+    private static long foreign(TextBuffer buffer, Tokens into, int from, int to, int shift) {
         char[] chars = buffer.chars;
         int[] bounds = into.bounds;
         long[] hashes = into.hashes;
-        int[] others = buffer.rows;
-        int count = 0;
+        long others = 0;
         for (int row = from; row < to; row++) {
             int start = bounds[2 * row] - shift;
             int length = bounds[2 * row + 1] - shift - start;
-            others[count] = row;
             int short8 = Math.min(length, 8);
             long first = foldFour(chars, start) & FIRST_FOUR[short8];
             long second = foldFour(chars, start + 4) & SECOND_FOUR[short8];
@@ -100,9 +108,9 @@ final class WordHashes {
             wide = length > 4 ? TokenHash.mix(wide ^ second) : wide;
             long narrow = TokenHash.mix(TokenHash.NARROW ^ (narrow(first) | narrow(second) << 32));
             hashes[row] = ((first | second) & HIGH_BYTES) == 0 ? narrow : wide;
-            count += (8 - length) >>> 31;
+            others = others << 1 | (8 - length) >>> 31;
         }
-        return count;
+        return others;
     }
 
     /** The high byte of each 16-bit unit, which is zero for Latin-1. */
