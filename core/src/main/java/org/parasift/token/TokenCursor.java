@@ -24,12 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenCursor {
     private final PieceTokenizer pieces;
-    private final Tokens ahead = new Tokens();
+    private final Tokens ahead = Tokens.withoutHashes();
     private CharSequence text = "";
     /** The text, if it is not a CharSequence. */
     private char @Nullable [] chars;
 
     private byte @Nullable [] utf8;
+
+    /** The offset of the piece whose tokens are {@link #ahead}. */
+    private int piece;
+
     private int at;
     private int end;
     private int row = -1;
@@ -120,16 +124,17 @@ public final class TokenCursor {
             if (at >= end) {
                 return false;
             }
-            at = step();
+            piece = at;
+            at = tokenizePiece();
         }
         return true;
     }
 
-    private int step() {
+    private int tokenizePiece() {
         if (utf8 != null) {
-            return pieces.next(utf8, at, end, ahead);
+            return pieces.next(utf8, piece, end, ahead);
         }
-        return chars != null ? pieces.next(chars, at, end, ahead) : pieces.next(text, at, end, ahead);
+        return chars != null ? pieces.next(chars, piece, end, ahead) : pieces.next(text, piece, end, ahead);
     }
 
     /** {@return the start offset of the current token, inclusive} */
@@ -149,7 +154,19 @@ public final class TokenCursor {
 
     /** {@return the hash of the current token's folded text} */
     public long hash() {
+        if (!ahead.hashed) {
+            startHashing();
+        }
         return ahead.hash(row);
+    }
+
+    /** Hashing takes 40% of the time in FoldHashBench, so a cursor does it only once a hash has been asked for. */
+    private void startHashing() {
+        ahead.hashed = true;
+        if (ahead.size() > 0) {
+            ahead.clear();
+            at = tokenizePiece();
+        }
     }
 
     /** {@return the folded text of the current token, as a new string} */

@@ -23,7 +23,8 @@ public final class Tokens {
     byte[] kinds = new byte[256];
     long[] hashes = new long[256];
 
-    final boolean hashed;
+    /** Whether hashes are computed. Only a {@link TokenCursor} changes this, for its own buffer. */
+    boolean hashed;
 
     /** Creates an empty buffer. */
     public Tokens() {

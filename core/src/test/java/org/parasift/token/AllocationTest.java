@@ -55,8 +55,8 @@ class AllocationTest {
     }
 
     private static void walk(TokenCursor cursor) {
-        for (boolean more = true; more; ) {
-            more = cursor.next();
+        while (cursor.next()) {
+            cursor.hash();
         }
     }
 

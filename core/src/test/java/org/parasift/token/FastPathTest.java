@@ -377,6 +377,23 @@ class FastPathTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 700, 1500, 2999})
+    void aCursorGivesHashesFromAnyTokenOn(int first) {
+        // The long word makes the buffer grow in the middle of the text.
+        String text = "Talks in Genève ".repeat(400) + "x".repeat(5000) + " and cafe\u0301 漢".repeat(600);
+        List<Token> expected = Tokenizer.standard().tokenize(text);
+        TokenCursor cursor = Tokenizer.standard().cursor().over(text);
+        for (int i = 0; i < expected.size(); i++) {
+            assertThat(cursor.next()).isTrue();
+            if (i >= first) {
+                assertThat(cursor.hash()).isEqualTo(expected.get(i).hash());
+            }
+            assertThat(cursor.start()).isEqualTo(expected.get(i).start());
+        }
+        assertThat(cursor.next()).isFalse();
+    }
+
     @Test
     void reusedBuffersEqualFreshOnes() {
         SplittableRandom random = new SplittableRandom(SEED);
