@@ -2,8 +2,6 @@ package org.parasift.cli.command.tokenizing;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.JsonWriter;
@@ -14,37 +12,28 @@ import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.TableLines;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
-import org.parasift.token.Token;
-import org.parasift.token.TokenCursor;
-import org.parasift.token.TokenKind;
-import org.parasift.token.Tokenizer;
 
-/** Tokenizes records and formats their tokens. Immutable. */
+/** Tokenizes records and formats them as UTF-8. Thread-safe. */
 final class TokenRecords {
     /** The most chars of text whose output is held in memory. JSON is up to 100 times as long as its text. */
     private static final int LONGEST_HELD = 1 << 16;
 
+    /** The bytes of a longer record that are written at a time. */
+    private static final int PIECE = 1 << 16;
+
     /** Holds the place of the tokens in a formatted record. JSON never contains this character unescaped. */
     private static final String TOKENS = "\0";
-
-    /** Matches a label of fastText, which must keep its case and punctuation. */
-    private static final Pattern LABEL = Pattern.compile("(?<![^\\s,])__label__[^\\s,]++");
-
-    private static final ThreadLocal<TokenCursor> CURSORS = ThreadLocal.withInitial(Tokenizer.standard()::cursor);
 
     /** Receives output piece by piece. */
     @FunctionalInterface
     interface Output<E extends Exception> {
-        void write(String piece) throws E;
-    }
-
-    @FunctionalInterface
-    private interface TokenAction<E extends Exception> {
-        void accept(Token token) throws E;
+        void write(byte[] piece) throws E;
     }
 
     private final OutputFormat format;
     private final TableLines table;
+    private final ThreadLocal<ParagraphTokens> cursors = ThreadLocal.withInitial(ParagraphTokens::new);
+    private final ThreadLocal<OutputBuffer> buffers = ThreadLocal.withInitial(OutputBuffer::new);
 
     TokenRecords(OutputFormat format) {
         this.format = format;
@@ -57,27 +46,55 @@ final class TokenRecords {
         return isTable ? row("id", "paragraph", "start", "end", "kind", "token", "text") : "";
     }
 
-    /** Formats a record, unless it is so long that it should be {@linkplain #write written} in pieces. */
-    Optional<String> formatIfShort(InputDocument document) {
+    /** Formats a record, unless it is so long that it should be {@linkplain #writeInPieces written in pieces}. */
+    Optional<byte[]> formatIfShort(InputDocument document) {
         if (document instanceof InputDocument.Text text && text.article().text().length() > LONGEST_HELD) {
             return Optional.empty();
         }
-        StringBuilder record = new StringBuilder();
-        write(document, record::append);
-        return Optional.of(record.toString());
+        return Optional.of(format(document, Integer.MAX_VALUE, piece -> {}));
     }
 
     /** Writes a record's tokens, or its failure. An element of a JSON array has no line feed. */
-    <E extends Exception> void write(InputDocument document, Output<E> out) throws E {
-        if (!(document instanceof InputDocument.Text text)) {
-            out.write(failure((InputDocument.Failed) document));
-            return;
+    <E extends Exception> void writeInPieces(InputDocument document, Output<E> out) throws E {
+        out.write(format(document, PIECE, out));
+    }
+
+    /** Passes on the output whenever it exceeds {@code limit} bytes, and returns the rest. */
+    private <E extends Exception> byte[] format(InputDocument document, int limit, Output<E> out) throws E {
+        if (!(document instanceof InputDocument.Text record)) {
+            return OutputBuffer.utf8(failure((InputDocument.Failed) document));
         }
-        switch (format) {
-            case TEXT -> writeLines(text, out);
-            case CSV, TSV -> writeRows(text, out);
-            case JSONL, JSON -> writeJson(text, out);
+        String frame = frame(record);
+        int place = frame.lastIndexOf(TOKENS);
+        OutputBuffer buffer = buffers.get();
+        buffer.clear();
+        if (place > limit) {
+            out.write(OutputBuffer.utf8(frame.substring(0, place)));
+        } else {
+            buffer.append(frame.substring(0, place));
         }
+        TokenFormat tokenFormat = tokenFormat(record);
+        ParagraphTokens tokens = cursors.get();
+        tokens.open(record.article().text());
+        for (Paragraph paragraph : paragraphs(record)) {
+            tokenFormat.start(paragraph.index(), buffer);
+            tokens.over(paragraph);
+            while (fill(buffer, limit, tokens, tokenFormat)) {
+                out.write(buffer.take());
+            }
+        }
+        return buffer.append(frame.substring(place + 1)).take();
+    }
+
+    /** Appends tokens, and returns true if it stops because the buffer exceeds the limit. */
+    private static boolean fill(OutputBuffer buffer, int limit, ParagraphTokens tokens, TokenFormat format) {
+        while (buffer.size() <= limit) {
+            if (!tokens.next()) {
+                return false;
+            }
+            format.append(tokens, buffer);
+        }
+        return true;
     }
 
     /** The empty line keeps plain output aligned with an input that has one text per line. */
@@ -90,56 +107,30 @@ final class TokenRecords {
         };
     }
 
-    private static <E extends Exception> void writeLines(InputDocument.Text record, Output<E> out) throws E {
-        Delimiter lines = new Delimiter("\n");
-        for (Paragraph paragraph : paragraphs(record)) {
-            out.write(lines.next());
-            Delimiter spaces = new Delimiter(" ");
-            // A zero-width joiner attaches an emoji to the space before it.
-            tokenize(
-                    record,
-                    paragraph,
-                    token -> out.write(spaces.next() + token.text().strip()));
-        }
-        out.write("\n");
+    /** Returns a record's output with {@link #TOKENS} in place of its tokens. */
+    private String frame(InputDocument.Text record) {
+        return switch (format) {
+            case TEXT -> TOKENS + "\n";
+            case CSV, TSV -> TOKENS;
+            case JSONL -> jsonLine(record);
+            case JSON -> {
+                String line = jsonLine(record);
+                yield line.substring(0, line.length() - 1);
+            }
+        };
     }
 
-    private <E extends Exception> void writeRows(InputDocument.Text record, Output<E> out) throws E {
-        for (Paragraph paragraph : paragraphs(record)) {
-            tokenize(
-                    record,
-                    paragraph,
-                    token -> out.write(row(
-                            record.id(),
-                            paragraph.index(),
-                            token.start(),
-                            token.end(),
-                            token.kind(),
-                            token.text(),
-                            written(record, token))));
-        }
-    }
-
-    private <E extends Exception> void writeJson(InputDocument.Text record, Output<E> out) throws E {
+    private static String jsonLine(InputDocument.Text record) {
         JsonWriter ours = DetailedRecords.withExtracted(JsonRecords.ok(record), record);
-        String line = JsonRecords.done(record, Optional.empty(), ours.putJson("tokens", "[" + TOKENS + "]"));
-        int place = line.lastIndexOf(TOKENS);
-        out.write(line.substring(0, place));
-        Delimiter commas = new Delimiter(", ");
-        for (Paragraph paragraph : paragraphs(record)) {
-            tokenize(
-                    record,
-                    paragraph,
-                    token -> out.write(commas.next()
-                            + new JsonWriter()
-                                    .put("paragraph", paragraph.index())
-                                    .put("start", token.start())
-                                    .put("end", token.end())
-                                    .put("kind", token.kind().name())
-                                    .put("token", token.text())
-                                    .put("text", written(record, token))));
-        }
-        out.write(line.substring(place + 1, line.length() - (format == OutputFormat.JSON ? 1 : 0)));
+        return JsonRecords.done(record, Optional.empty(), ours.putJson("tokens", "[" + TOKENS + "]"));
+    }
+
+    private TokenFormat tokenFormat(InputDocument.Text record) {
+        return switch (format) {
+            case TEXT -> new TokenFormat.Lines();
+            case CSV, TSV -> new TokenFormat.Rows(table, record.id());
+            case JSONL, JSON -> new TokenFormat.Json();
+        };
     }
 
     /** The reader's paragraph of a line leaves out fastText's labels, which only a model must not see. */
@@ -150,52 +141,7 @@ final class TokenRecords {
                 : article.paragraphs();
     }
 
-    /** Passes on a paragraph's tokens, with offsets into the article's text. */
-    private static <E extends Exception> void tokenize(
-            InputDocument.Text record, Paragraph paragraph, TokenAction<E> action) throws E {
-        String text = record.article().text();
-        int start = paragraph.start();
-        Matcher label = LABEL.matcher(text).region(start, paragraph.end());
-        while (label.find()) {
-            tokenize(text, start, label.start(), action);
-            action.accept(new Token(
-                    label.start(), label.end(), TokenKind.WORD, Tokenizer.hash(label.group()), label.group()));
-            start = label.end();
-        }
-        tokenize(text, start, paragraph.end(), action);
-    }
-
-    private static <E extends Exception> void tokenize(String text, int start, int end, TokenAction<E> action)
-            throws E {
-        TokenCursor cursor = CURSORS.get().over(text, start, end);
-        while (cursor.next()) {
-            action.accept(new Token(cursor.start(), cursor.end(), cursor.kind(), cursor.hash(), cursor.text()));
-        }
-    }
-
-    private static String written(InputDocument.Text record, Token token) {
-        return record.article().text().substring(token.start(), token.end());
-    }
-
     private String row(Object... values) {
-        StringBuilder row = new StringBuilder();
-        table.append(row, values);
-        return row.toString();
-    }
-
-    /** Gives nothing before the first item, and a delimiter before every other. */
-    private static final class Delimiter {
-        private final String delimiter;
-        private boolean started;
-
-        Delimiter(String delimiter) {
-            this.delimiter = delimiter;
-        }
-
-        String next() {
-            String next = started ? delimiter : "";
-            started = true;
-            return next;
-        }
+        return TokenFormat.Rows.row(table, values);
     }
 }

@@ -84,7 +84,7 @@ public final class TokenizeCommand extends BaseCommand {
             if (formatted.isPresent()) {
                 out.write(formatted.get());
             } else {
-                records.write(document, out::write);
+                records.writeInPieces(document, out::write);
             }
         });
         out.write(array.end());

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -115,6 +116,38 @@ class TokenizeCommandTest {
         assertThat(new ObjectMapper().readTree(tokenize(input, "-", "--to", "json")))
                 .extracting(record -> record.at("/parasift/tokens").size())
                 .containsExactly(1, 14_000, 1);
+    }
+
+    @Test
+    void aLabelNeedsANameAndFollowsWhitespaceOrAComma() {
+        assertThat(tokenize("A__label__B,__label__C __label__ D\nNone\n", "-", "--from", "text"))
+                .isEqualTo("a__label__b __label__C __label__ d\nnone\n");
+    }
+
+    @Test
+    void tokensThatAreNotPlainAreEscaped() {
+        String line = "צה\"ל __label__A\\B Ünï U.S.\n";
+        assertThat(tokenize(line, "-", "--from", "lines", "--to", "jsonl"))
+                .contains(
+                        "\"token\": \"צה\\\"ל\", \"text\": \"צה\\\"ל\"}",
+                        "\"token\": \"__label__A\\\\B\", \"text\": \"__label__A\\\\B\"}",
+                        "\"token\": \"ünï\", \"text\": \"Ünï\"}",
+                        "\"token\": \"u.s\", \"text\": \"U.S\"}");
+        assertThat(tokenize(line, "-", "--from", "lines", "--to", "csv"))
+                .contains(",WORD,\"צה\"\"ל\",\"צה\"\"ל\"\n", ",WORD,ünï,Ünï\n", ",WORD,u.s,U.S\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\n"})
+    void aLongTextIsWrittenCompletely(String delimiter) {
+        String text = ("Café" + delimiter + "Two" + delimiter).repeat(12_000);
+        assertThat(tokenize(text, "-", "--from", "text"))
+                .isEqualTo(text.toLowerCase(Locale.ROOT).strip() + "\n");
+        assertThat(tokenize(text, "-", "--from", "text", "--to", "csv").lines())
+                .hasSize(24_001)
+                .last()
+                .asString()
+                .endsWith(",107996,107999,WORD,two,Two");
     }
 
     @Test
