@@ -2,6 +2,7 @@ package org.parasift.classify.internal.parts.unrelated;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.parasift.features.internal.hash.DistinctKeys;
 import org.parasift.features.internal.network.Cosines;
@@ -50,14 +51,9 @@ final class Cohesion {
     private record Word(int stem, float weight, boolean isName) {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Summary(List<Word> words, float[] vector, float weight) {
+    private record Summary(List<Word> words, BitSet stems, float[] vector, float weight) {
         boolean has(int stem) {
-            for (Word word : words) {
-                if (word.stem == stem) {
-                    return true;
-                }
-            }
-            return false;
+            return stems.get(stem);
         }
     }
 
@@ -94,7 +90,12 @@ final class Cohesion {
         for (int d = 0; d < total.length; d++) {
             total[d] += weight * vector[d];
         }
-        return new Summary(contentWords(words, page.chars()), vector, weight);
+        List<Word> content = contentWords(words, page.chars());
+        BitSet used = new BitSet(stems.size());
+        for (Word word : content) {
+            used.set(word.stem);
+        }
+        return new Summary(content, used, vector, weight);
     }
 
     private List<Word> contentWords(ParagraphWords words, char[] chars) {

@@ -1,16 +1,15 @@
 package org.parasift.classify.internal.parts.unrelated;
 
 import java.nio.IntBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * Finds the row with the highest Jaccard similarity to a text, in a time that does not grow with the number of rows. Rows and
- * texts are features in ascending order. A copy is always found. Other candidates are the rows that share most of the text's
+ * texts are {@link WordPairs} in ascending order. A copy is always found. Other candidates are the rows that share most of the text's
  * rarest features, because a frequent feature says little about which row is closest. Immutable and thread-safe.
  */
 final class SimilarRows {
@@ -22,79 +21,118 @@ final class SimilarRows {
 
     private final List<int[]> rows;
     private final double minSimilarity;
-    private final BitSet features = new BitSet();
-    private final Map<Integer, int[]> rowsByFeature = new HashMap<>();
     private final Map<IntBuffer, Integer> copies = new HashMap<>();
+
+    /** The rows that have feature f are the entries of {@link #index} from {@code starts[f]} to {@code starts[f + 1]}. */
+    private final int[] starts;
+
+    private final int[] index;
+
+    /**
+     * The entries of the index that were read for a text.
+     *
+     * @param rows has a row once for each of the text's rarest features that it has
+     * @param unread the number of the text's other features, which any row may have
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Entries(int[] rows, int unread) {
+        Entries only(IntPredicate wanted) {
+            int[] selected = new int[rows.length];
+            int size = 0;
+            for (int row : rows) {
+                selected[size] = row;
+                size += wanted.test(row) ? 1 : 0;
+            }
+            return new Entries(Arrays.copyOf(selected, size), unread);
+        }
+    }
 
     /** Indexes rows for texts whose similarity to one exceeds a minimum. In a tie, the earlier row is found. */
     SimilarRows(List<int[]> rows, double minSimilarity) {
         this.rows = rows;
         this.minSimilarity = minSimilarity;
-        Map<Integer, List<Integer>> lists = new HashMap<>();
+        this.starts = new int[rows.isEmpty() ? 0 : WordPairs.ROWS + 1];
+        int[] originals = new int[rows.size()];
         for (int row = 0; row < rows.size(); row++) {
             if (copies.putIfAbsent(IntBuffer.wrap(rows.get(row)), row) == null) {
+                originals[copies.size() - 1] = row;
                 for (int feature : rows.get(row)) {
-                    features.set(feature);
-                    lists.computeIfAbsent(feature, any -> new ArrayList<>()).add(row);
+                    starts[feature]++;
                 }
             }
         }
-        lists.forEach((feature, own) -> rowsByFeature.put(
-                feature, own.stream().mapToInt(Integer::intValue).toArray()));
-    }
-
-    /** Returns whether any row has a feature. */
-    boolean has(int feature) {
-        return features.get(feature);
-    }
-
-    /** Returns the index of the closest row, or -1 if none exceeds the minimum similarity. */
-    int closest(int[] text) {
-        Integer copy = copies.get(IntBuffer.wrap(text));
-        if (copy != null && text.length > 0) {
-            return copy;
+        // Each start is first set to the end of its range, which is then filled backwards.
+        int entries = 0;
+        for (int feature = 0; feature < starts.length; feature++) {
+            entries += starts[feature];
+            starts[feature] = entries;
         }
+        this.index = new int[entries];
+        for (int i = copies.size() - 1; i >= 0; i--) {
+            for (int feature : rows.get(originals[i])) {
+                index[--starts[feature]] = originals[i];
+            }
+        }
+    }
+
+    /** Returns the index of the closest row if it exceeds the minimum similarity and is wanted, or else -1. */
+    int closest(int[] text, IntPredicate wanted) {
+        if (rows.isEmpty() || text.length == 0) {
+            return -1;
+        }
+        Integer copy = copies.get(IntBuffer.wrap(text));
+        if (copy != null) {
+            return wanted.test(copy) ? copy : -1;
+        }
+        Entries entries = entriesOfRarestFeatures(text);
+        // Few texts resemble a wanted row, and only those are compared with the other rows.
+        int closest = closest(text, entries.only(wanted)) < 0 ? -1 : closest(text, entries);
+        return closest >= 0 && wanted.test(closest) ? closest : -1;
+    }
+
+    private Entries entriesOfRarestFeatures(int[] text) {
+        long[] bySize = new long[text.length];
+        int known = 0;
+        for (int feature : text) {
+            int size = starts[feature + 1] - starts[feature];
+            bySize[known] = pair(size, feature);
+            known += size > 0 ? 1 : 0;
+        }
+        Arrays.sort(bySize, 0, known);
+        // A row that has only the remaining features cannot exceed the minimum.
+        int rarest = known - (int) (minSimilarity * text.length);
+        int size = 0;
+        for (int i = 0; i < rarest && size < MOST_ENTRIES; i++) {
+            size += first(bySize[i]);
+        }
+        int[] entries = new int[Math.min(size, MOST_ENTRIES)];
+        int unread = known;
+        for (int i = 0, filled = 0; filled < entries.length; i++) {
+            int taken = Math.min(first(bySize[i]), entries.length - filled);
+            System.arraycopy(index, starts[(int) bySize[i]], entries, filled, taken);
+            filled += taken;
+            unread -= taken == first(bySize[i]) ? 1 : 0;
+        }
+        return new Entries(entries, unread);
+    }
+
+    private int closest(int[] text, Entries entries) {
         int closest = -1;
         double highest = minSimilarity;
-        for (int row : mostFrequent(rowsOfRarestFeatures(text))) {
-            double similarity = similarity(rows.get(row), text);
+        for (long candidate : mostFrequent(entries.rows)) {
+            int[] row = rows.get(first(candidate));
+            int mostCommon = Math.min((int) candidate + entries.unread, Math.min(row.length, text.length));
+            double similarity = jaccard(mostCommon, row, text) > highest ? similarity(row, text) : 0;
             if (similarity > highest) {
                 highest = similarity;
-                closest = row;
+                closest = first(candidate);
             }
         }
         return closest;
     }
 
-    /** Lists a row once for each of the text's rarest features that it has. */
-    private int[] rowsOfRarestFeatures(int[] text) {
-        int[][] lists = new int[text.length][];
-        long[] bySize = new long[text.length];
-        int known = 0;
-        for (int feature : text) {
-            int[] own = rowsByFeature.get(feature);
-            if (own != null) {
-                lists[known] = own;
-                bySize[known] = pair(own.length, known);
-                known++;
-            }
-        }
-        Arrays.sort(bySize, 0, known);
-        // A row that has only the remaining features cannot exceed the minimum.
-        int rarest = known - (int) (minSimilarity * text.length);
-        int[] entries = new int[MOST_ENTRIES];
-        int size = 0;
-        for (int i = 0; i < rarest; i++) {
-            int[] own = lists[(int) bySize[i]];
-            int taken = Math.min(own.length, MOST_ENTRIES - size);
-            System.arraycopy(own, 0, entries, size, taken);
-            size += taken;
-        }
-        return Arrays.copyOf(entries, size);
-    }
-
-    /** Returns the rows that are listed most often, in ascending order. */
-    private static int[] mostFrequent(int[] entries) {
+    /** Returns the rows that are listed most often, in ascending order, each paired with its count. */
+    private static long[] mostFrequent(int[] entries) {
         Arrays.sort(entries);
         long[] byCount = new long[entries.length];
         int distinct = 0;
@@ -106,8 +144,10 @@ final class SimilarRows {
             }
         }
         Arrays.sort(byCount, 0, distinct);
-        int[] candidates = new int[Math.min(distinct, MOST_CANDIDATES)];
-        Arrays.setAll(candidates, i -> (int) byCount[i]);
+        long[] candidates = new long[Math.min(distinct, MOST_CANDIDATES)];
+        for (int i = 0; i < candidates.length; i++) {
+            candidates[i] = pair((int) byCount[i], MOST_ENTRIES - first(byCount[i]));
+        }
         Arrays.sort(candidates);
         return candidates;
     }
@@ -115,6 +155,10 @@ final class SimilarRows {
     /** Packs two numbers so that they sort by the first. A cast to {@code int} gives the second. */
     private static long pair(int first, int second) {
         return (long) first << Integer.SIZE | second;
+    }
+
+    private static int first(long pair) {
+        return (int) (pair >>> Integer.SIZE);
     }
 
     /** Returns the Jaccard similarity of two sets of features, of which at least one is not empty. */
@@ -128,6 +172,10 @@ final class SimilarRows {
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;
         }
+        return jaccard(common, a, b);
+    }
+
+    private static double jaccard(int common, int[] a, int[] b) {
         return (double) common / (a.length + b.length - common);
     }
 }

@@ -2,10 +2,11 @@ package org.parasift.classify.internal.parts.unrelated;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
@@ -34,17 +35,30 @@ public final class TaughtSpam {
     private final List<Example> examples;
     private final SimilarRows index;
 
+    /** The numbers of features with which a text can match a spam row. */
+    private final BitSet lengths = new BitSet();
+
     /**
      * A row, or the part of a row that may be story text on its own.
      *
      * @param features the rows of its word pairs, in ascending order
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Example(int[] features, boolean isSpam) {}
+    private record Example(int[] features, boolean isSpam) {
+        boolean isSpamOfAbout(int length) {
+            return isSpam && Math.abs(features.length - length) <= MOST_FURTHER_FEATURES;
+        }
+    }
 
     private TaughtSpam(List<Example> examples) {
         this.examples = examples;
         this.index = new SimilarRows(examples.stream().map(Example::features).toList(), UNRELATED);
+        for (Example example : examples) {
+            int length = example.features.length;
+            if (example.isSpam) {
+                lengths.set(Math.max(0, length - MOST_FURTHER_FEATURES), length + MOST_FURTHER_FEATURES + 1);
+            }
+        }
     }
 
     /** Returns a copy with further spam rows. It omits every row, new or old, that is a close variant of a story row. */
@@ -74,38 +88,27 @@ public final class TaughtSpam {
     }
 
     private static int[] sorted(WordPairs pairs) {
-        return IntStream.range(0, pairs.size()).map(pairs::row).sorted().toArray();
+        int[] rows = new int[pairs.size()];
+        Arrays.setAll(rows, pairs::row);
+        Arrays.sort(rows);
+        return rows;
     }
 
     /** Adds to the change of each paragraph of a story. The first may be the headline that a teaser names, so it must be a copy. */
     void addChanges(AnalyzedPage page, int[] story, WordPairs pairs, double[] changes) {
         for (int i = 0; !examples.isEmpty() && i < story.length; i++) {
             pairs.read(page, story[i], story[i]);
-            double similarity = mayBeSimilar(pairs) ? similarity(sorted(pairs)) : 0;
+            double similarity = lengths.get(pairs.size()) ? similarity(sorted(pairs)) : 0;
             if (similarity > UNRELATED && (i > 0 || similarity == 1)) {
                 changes[i] += Regression.fixedPoint(COPY * (similarity - UNRELATED) / (1 - UNRELATED));
             }
         }
     }
 
-    private boolean mayBeSimilar(WordPairs pairs) {
-        int known = 0;
-        for (int i = 0; i < pairs.size(); i++) {
-            known += index.has(pairs.row(i)) ? 1 : 0;
-        }
-        return known > UNRELATED * pairs.size();
-    }
-
     /** Returns the similarity of some features to the closest example, or 0 unless that is spam of about their length. */
     private double similarity(int[] text) {
-        int found = index.closest(text);
-        if (found < 0) {
-            return 0;
-        }
-        Example closest = examples.get(found);
-        return closest.isSpam && Math.abs(closest.features.length - text.length) <= MOST_FURTHER_FEATURES
-                ? SimilarRows.similarity(closest.features, text)
-                : 0;
+        int found = index.closest(text, row -> examples.get(row).isSpamOfAbout(text.length));
+        return found < 0 ? 0 : SimilarRows.similarity(examples.get(found).features, text);
     }
 
     void write(ModelWriter to) throws IOException {

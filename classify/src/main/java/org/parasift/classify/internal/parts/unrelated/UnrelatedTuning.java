@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.page.AnalyzedPage;
 
@@ -25,6 +27,9 @@ public final class UnrelatedTuning {
     /** Rows of the vocabulary, in ascending order. */
     private final int[] subwords;
 
+    /** Finds a row in {@link #subwords} by its {@link #key}. */
+    private final KeyTable index;
+
     private final float[] weights;
     private final float[] direction;
 
@@ -36,6 +41,8 @@ public final class UnrelatedTuning {
      */
     public UnrelatedTuning(SortedMap<Integer, Float> bySubword, float[] direction) {
         this.subwords = bySubword.keySet().stream().mapToInt(Integer::intValue).toArray();
+        this.index = KeyTable.of(
+                Arrays.stream(subwords).mapToLong(UnrelatedTuning::key).toArray());
         this.weights = new float[subwords.length];
         this.direction = direction.clone();
         for (int i = 0; i < subwords.length; i++) {
@@ -119,8 +126,12 @@ public final class UnrelatedTuning {
     }
 
     private float weight(int row) {
-        int found = Arrays.binarySearch(subwords, row);
+        int found = index.row(key(row));
         return found < 0 ? 0 : weights[found];
+    }
+
+    private static long key(int row) {
+        return FeatureKeys.mix(0, row);
     }
 
     public void write(ModelWriter to) throws IOException {
