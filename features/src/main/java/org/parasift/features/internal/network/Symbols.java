@@ -9,6 +9,7 @@ import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.features.internal.text.WordEntries;
 import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.vectors.SubwordList;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -32,6 +33,9 @@ final class Symbols {
     final int[] shapes = new int[HEAD + TAIL];
     final int[] starts = new int[HEAD + TAIL];
     final int[] ends = new int[HEAD + TAIL];
+    /** Scratch space for the summary of the unit. */
+    final SubwordList subwords = new SubwordList();
+
     private final int[] counts = new int['.' + 1];
     private final Tokens ownTokens = new Tokens();
     char[] chars = {};
@@ -93,17 +97,13 @@ final class Symbols {
 
     /** Returns the stem of a token. The entry of its word keeps it, if there is one. */
     long stem(int token) {
-        if (article == null) {
-            return stem(chars, tokens.start(token), tokens.end(token));
-        }
-        WordEntries table = article.table();
-        int entry = article.entries()[token];
-        long stem = table.get(entry, Field.STEM);
-        if (stem == WordEntries.UNKNOWN) {
-            stem = stem(chars, tokens.start(token), tokens.end(token));
-            table.set(entry, Field.STEM, stem);
-        }
-        return stem;
+        long stem = article == null ? WordEntries.UNKNOWN : article.get(token, Field.STEM);
+        return stem != WordEntries.UNKNOWN ? stem : newStem(token);
+    }
+
+    private long newStem(int token) {
+        long stem = stem(chars, tokens.start(token), tokens.end(token));
+        return article == null ? stem : article.set(token, Field.STEM, stem);
     }
 
     /** Returns how many symbols have the shape of a token, or are a mark up to the full stop in ASCII. */

@@ -7,6 +7,7 @@ import org.parasift.features.internal.text.ArticleEntries;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.features.internal.text.WordEntries;
 import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.vectors.SubwordList;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
@@ -76,7 +77,11 @@ final class UnitSummary implements Subwords.Sink {
         if (!splitsWords) {
             readWholeWords(symbols, end);
         } else if (symbols.article != null) {
-            subwords.split(symbols.article, Field.VECTOR_SUBWORDS, first, end, this);
+            SubwordList found = symbols.subwords;
+            subwords.split(symbols.article, Field.VECTOR_SUBWORDS, first, end, found);
+            for (int i = 0; i < found.size(); i++) {
+                accept(found.rows()[i], found.start(i), found.end(i));
+            }
         } else {
             subwords.split(chars, tokens, first, end, this);
         }
@@ -122,14 +127,13 @@ final class UnitSummary implements Subwords.Sink {
     }
 
     private long rowAndWeight(ArticleEntries article, int token) {
-        WordEntries table = article.table();
-        int entry = article.entries()[token];
-        long known = table.get(entry, Field.VECTOR);
-        if (known == WordEntries.UNKNOWN) {
-            known = rowAndWeight(article.text().tokens().hash(token));
-            table.set(entry, Field.VECTOR, known);
-        }
-        return known;
+        long known = article.get(token, Field.VECTOR);
+        return known != WordEntries.UNKNOWN
+                ? known
+                : article.set(
+                        token,
+                        Field.VECTOR,
+                        rowAndWeight(article.text().tokens().hash(token)));
     }
 
     /** Returns a word's row plus 1 in the high half and its weight in the low half, unless a constant applies. */

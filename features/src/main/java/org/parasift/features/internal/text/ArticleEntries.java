@@ -8,6 +8,9 @@ public final class ArticleEntries {
     private final ArticleText text;
     private final WordEntries table = new WordEntries();
     private int[] entries = {};
+    private int[] words = {};
+    private int[] firstTokens = {};
+    private int wordCount;
     private boolean isStandard;
 
     public ArticleEntries(ArticleText text) {
@@ -20,6 +23,19 @@ public final class ArticleEntries {
         table.trim();
         entries = Buffers.fit(entries, tokens.size());
         table.findAll(tokens, entries);
+        numberWords(tokens.size());
+    }
+
+    /** Runs while the entries are still in the processor's cache. */
+    private void numberWords(int size) {
+        words = Buffers.fit(words, size);
+        firstTokens = Buffers.fit(firstTokens, size);
+        table.startNumbering();
+        for (int token = 0; token < size; token++) {
+            firstTokens[table.numbered()] = token; // the next new word overwrites a repeat
+            words[token] = table.number(entries[token]);
+        }
+        wordCount = table.numbered();
     }
 
     public ArticleText text() {
@@ -33,6 +49,32 @@ public final class ArticleEntries {
     /** Returns the entry of each token, in an array that may be longer and must not be modified. */
     public int[] entries() {
         return entries;
+    }
+
+    /** Returns a field of a token's entry, or {@link WordEntries#UNKNOWN}. */
+    public long get(int token, WordEntries.Field field) {
+        return table.get(entries[token], field);
+    }
+
+    /** Fills a field of a token's entry, and returns the value. */
+    public long set(int token, WordEntries.Field field, long value) {
+        table.set(entries[token], field, value);
+        return value;
+    }
+
+    /** Returns the number of distinct words. They are numbered from 0, in order of first occurrence. */
+    public int wordCount() {
+        return wordCount;
+    }
+
+    /** Returns the number of a token's word. */
+    public int word(int token) {
+        return words[token];
+    }
+
+    /** Returns the first token of a word. */
+    public int firstToken(int word) {
+        return firstTokens[word];
     }
 
     /** Returns whether the tokens are those of the {@linkplain Tokenizer#standard standard tokenizer}. */

@@ -16,8 +16,11 @@ public final class WordEntries {
     /** The value of a field that has not been filled. */
     public static final long UNKNOWN = 0;
 
-    /** Between two articles, a table with more entries is emptied. It is a little below a size at which the table doubles. */
+    /** Between two articles, a table with more entries is trimmed. It is a little below a size at which the table doubles. */
     private static final int MAX_ENTRIES = 60_000;
+
+    /** The number of entries that trimming keeps. The earliest ones include the frequent words. */
+    private static final int KEPT_ENTRIES = MAX_ENTRIES / 2;
 
     private static final int MAX_LISTED_ROWS = 8 * MAX_ENTRIES;
     private static final int INITIAL_ENTRIES = 64;
@@ -57,17 +60,25 @@ public final class WordEntries {
 
     private int numbered;
 
-    /** Forgets all words if there are too many. Earlier entries are then no longer valid. */
+    /** Forgets words if there are too many. Earlier results of {@link #find} are then no longer valid. */
     void trim() {
-        if (end > MAX_ENTRIES * SIZE || rowCount > MAX_LISTED_ROWS) {
-            // A table that one huge article has enlarged is given up.
-            boolean isOversized = end > 2 * MAX_ENTRIES * SIZE;
-            values = isOversized ? new long[INITIAL_ENTRIES * SIZE] : values;
-            slots = isOversized ? new int[2 * INITIAL_ENTRIES] : slots;
-            Arrays.fill(values, 0);
-            Arrays.fill(slots, 0);
+        if (end > 2 * MAX_ENTRIES * SIZE || rowCount > MAX_LISTED_ROWS) {
+            // One huge article has enlarged the table, or the rows of forgotten words have filled the list.
+            values = new long[INITIAL_ENTRIES * SIZE];
             end = SIZE;
             rowCount = 0;
+            rebuildSlots(2 * INITIAL_ENTRIES);
+        } else if (end > MAX_ENTRIES * SIZE) {
+            Arrays.fill(values, KEPT_ENTRIES * SIZE, end, UNKNOWN);
+            end = KEPT_ENTRIES * SIZE;
+            rebuildSlots(slots.length);
+        }
+    }
+
+    private void rebuildSlots(int count) {
+        slots = new int[count];
+        for (int entry = SIZE; entry < end; entry += SIZE) {
+            slots[slot(values[entry])] = entry;
         }
     }
 
@@ -111,10 +122,7 @@ public final class WordEntries {
         end += SIZE;
         if (end == values.length) {
             values = Arrays.copyOf(values, Math.multiplyExact(2, end));
-            slots = new int[2 * slots.length];
-            for (int other = SIZE; other < end; other += SIZE) {
-                slots[slot(values[other])] = other;
-            }
+            rebuildSlots(2 * slots.length);
         }
         return entry;
     }

@@ -5,6 +5,7 @@ import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.vectors.SubwordList;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.Tokenizer;
 
@@ -21,7 +22,10 @@ public final class ArticleSubwords {
 
     private final FeatureBuffer counts = new FeatureBuffer();
     private final ArticleText titleText = new ArticleText();
-    private final Counter counter = new Counter();
+    private final SubwordList found = new SubwordList();
+
+    /** The number of subwords of prose that have been counted. */
+    private int position;
 
     /** Creates an extractor. */
     public ArticleSubwords() {}
@@ -37,15 +41,16 @@ public final class ArticleSubwords {
      */
     public FeatureBuffer count(AnalyzedPage page, String title, IntPredicate story, Subwords vocabulary) {
         counts.clear();
-        counter.position = 0;
+        position = 0;
         titleText.read(title, Tokenizer.standard());
-        counter.weight = ArticleWords.TITLE_WEIGHT;
-        vocabulary.split(titleText.chars(), titleText.tokens(), 0, end(titleText, 0), counter);
+        found.clear();
+        vocabulary.split(titleText.chars(), titleText.tokens(), 0, end(titleText, 0), found);
+        addFound(ArticleWords.TITLE_WEIGHT);
         ArticleText text = page.text();
-        for (int p = 0; p < text.paragraphs() && counter.position < MAX_SUBWORDS; p++) {
+        for (int p = 0; p < text.paragraphs() && position < MAX_SUBWORDS; p++) {
             if (story.test(p)) {
-                counter.weight = ArticleWords.lineWeight(text, p);
-                vocabulary.split(page.entries(), Field.TOPIC_SUBWORDS, text.firstToken(p), end(text, p), counter);
+                vocabulary.split(page.entries(), Field.TOPIC_SUBWORDS, text.firstToken(p), end(text, p), found);
+                addFound(ArticleWords.lineWeight(text, p));
             }
         }
         return counts;
@@ -53,17 +58,14 @@ public final class ArticleSubwords {
 
     /** Returns the token after the last one that is read of a paragraph. */
     private int end(ArticleText text, int paragraph) {
-        return Math.min(text.endToken(paragraph), text.firstToken(paragraph) + MAX_SUBWORDS - counter.position);
+        return Math.min(text.endToken(paragraph), text.firstToken(paragraph) + MAX_SUBWORDS - position);
     }
 
-    private final class Counter implements Subwords.Sink {
-        float weight;
-        int position;
-
-        @Override
-        public void accept(int row, int start, int end) {
-            counts.add(row, weight * HALF_WEIGHT / (HALF_WEIGHT + position));
-            position += weight == ArticleWords.PROSE_WEIGHT ? 1 : 0;
+    private void addFound(float weight) {
+        int[] rows = found.rows();
+        int step = weight == ArticleWords.PROSE_WEIGHT ? 1 : 0;
+        for (int i = 0; i < found.size(); i++, position += step) {
+            counts.add(rows[i], weight * HALF_WEIGHT / (HALF_WEIGHT + position));
         }
     }
 }

@@ -55,7 +55,6 @@ public final class ArticleWords {
 
     // By the number of the word.
     private float[] wordWeights = {};
-    private int[] firstTokens = {};
 
     // By the index of the count: the entry that holds its key, or 0 if there is none, and the key's row in the idf.
     private int[] keyEntries = {};
@@ -82,10 +81,10 @@ public final class ArticleWords {
         titleText.read(title, Tokenizer.standard());
         Tokens titleTokens = titleText.tokens();
         weighWords(article, story);
-        keyEntries = Buffers.fit(keyEntries, table.numbered() + titleTokens.size());
-        for (int word = 0; word < table.numbered(); word++) {
+        keyEntries = Buffers.fit(keyEntries, article.wordCount() + titleTokens.size());
+        for (int word = 0; word < article.wordCount(); word++) {
             if (wordWeights[word] > 0) {
-                int token = firstTokens[word];
+                int token = article.firstToken(word);
                 add(article.text(), token, table, article.entries()[token], wordWeights[word]);
             }
         }
@@ -150,23 +149,19 @@ public final class ArticleWords {
         }
     }
 
-    /** Numbers the words in order of their first occurrence, also outside the story, and sums their weights. */
+    /** Sums the weights of each word's tokens in the story. */
     private void weighWords(ArticleEntries article, IntPredicate story) {
         ArticleText text = article.text();
-        WordEntries table = article.table();
-        int[] entries = article.entries();
-        table.startNumbering();
-        wordWeights = Buffers.zeroed(wordWeights, text.tokens().size());
-        firstTokens = Buffers.fit(firstTokens, text.tokens().size());
+        wordWeights = Buffers.zeroed(wordWeights, article.wordCount());
         int position = 0;
         for (int p = 0; p < text.paragraphs() && position < MAX_TOKENS; p++) {
-            float weight = story.test(p) ? lineWeight(text, p) : 0;
-            int step = weight == PROSE_WEIGHT ? 1 : 0;
-            int end = text.endToken(p);
-            for (int t = text.firstToken(p); t < end && position < MAX_TOKENS; t++) {
-                firstTokens[table.numbered()] = t; // the next new word overwrites a repeat
-                wordWeights[table.number(entries[t])] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
-                position += step;
+            if (story.test(p)) {
+                float weight = lineWeight(text, p);
+                int step = weight == PROSE_WEIGHT ? 1 : 0;
+                int end = text.endToken(p);
+                for (int t = text.firstToken(p); t < end && position < MAX_TOKENS; t++, position += step) {
+                    wordWeights[article.word(t)] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
+                }
             }
         }
     }

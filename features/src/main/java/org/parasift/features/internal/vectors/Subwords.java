@@ -5,7 +5,6 @@ import java.util.List;
 import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.text.ArticleEntries;
-import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.WordEntries;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -106,40 +105,51 @@ public final class Subwords {
      * @param field the field that keeps the subwords of a word
      * @param from the first token
      * @param to the token after the last
-     * @param sink receives the entries in order
+     * @param into the list to overwrite
      */
-    public void split(ArticleEntries article, WordEntries.Field field, int from, int to, Sink sink) {
+    public void split(ArticleEntries article, WordEntries.Field field, int from, int to, SubwordList into) {
         Tokens tokens = article.text().tokens();
         WordEntries words = article.table();
+        int[] entries = article.entries();
         // Several passes split by one table, and would otherwise discard each other's cached rows.
         words.use(field, splitsWords ? table : this);
+        into.clear();
         for (int t = from, next; t < to; t = next) {
             next = t + 1;
-            if (isWord(tokens.kind(t))) {
-                long range = listedRange(article, field, t);
-                for (int i = (int) (range >>> Integer.SIZE) - 1; i < (int) range; i++) {
-                    sink.accept(words.listedRow(i), tokens.start(t), tokens.end(t));
-                }
-            } else {
+            long known = words.get(entries[t], field);
+            if (!isWord(tokens.kind(t))) {
                 while (next < to && !isWord(tokens.kind(next))) {
                     next++;
                 }
-                split(article.text().chars(), tokens, t, next, sink);
+                split(article.text().chars(), tokens, t, next, into);
+            } else if (known < 0) {
+                into.accept((int) ~known, tokens.start(t), tokens.end(t));
+            } else if (known == WordEntries.UNKNOWN) {
+                words.set(entries[t], field, splitNewWord(article, t, into));
+            } else {
+                for (int i = (int) (known >>> Integer.SIZE) - 1; i < (int) known; i++) {
+                    into.accept(words.listedRow(i), tokens.start(t), tokens.end(t));
+                }
             }
         }
     }
 
-    /** Returns the start of a word's listed rows plus 1 in the high half, and their end in the low half. */
-    private long listedRange(ArticleEntries article, WordEntries.Field field, int token) {
-        WordEntries words = article.table();
-        int entry = article.entries()[token];
-        if (words.get(entry, field) == WordEntries.UNKNOWN) {
-            long first = words.listedRows();
-            ArticleText text = article.text();
-            split(text.chars(), text.tokens(), token, token + 1, (row, start, end) -> words.listRow(row));
-            words.set(entry, field, (first + 1) << Integer.SIZE | words.listedRows());
+    /**
+     * Appends the entries of a word, and returns the value of its field. That is the complement of its only row, or else the
+     * start of its listed rows plus 1 in the high half, and their end in the low half.
+     */
+    private long splitNewWord(ArticleEntries article, int token, SubwordList into) {
+        int first = into.size();
+        split(article.text().chars(), article.text().tokens(), token, token + 1, into);
+        if (into.size() == first + 1) {
+            return ~into.rows()[first];
         }
-        return words.get(entry, field);
+        WordEntries words = article.table();
+        long start = words.listedRows();
+        for (int i = first; i < into.size(); i++) {
+            words.listRow(into.rows()[i]);
+        }
+        return (start + 1) << Integer.SIZE | words.listedRows();
     }
 
     private static boolean isWord(TokenKind kind) {

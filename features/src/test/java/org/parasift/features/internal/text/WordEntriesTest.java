@@ -18,6 +18,7 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.text.WordEntries.Field;
 import org.parasift.features.internal.topic.ArticleWords;
+import org.parasift.features.internal.vectors.SubwordList;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
@@ -55,7 +56,7 @@ class WordEntriesTest {
         return page;
     }
 
-    /** Every tenth text has so many new words that the table is emptied after it. */
+    /** Every tenth text has so many new words that the table is trimmed or emptied after it. */
     private static String text(int seed) {
         Random random = new Random(seed);
         String known = random.ints(40, 0, WORDS.size())
@@ -118,6 +119,7 @@ class WordEntriesTest {
     @Tag("ci")
     void rememberedSubwordsAreThoseOfASearch() {
         AnalyzedPage page = new AnalyzedPage();
+        SubwordList found = new SubwordList();
         for (int seed = 0; seed < 50; seed++) {
             Subwords vocabulary = VOCABULARIES.get(seed / 3 % 2);
             ArticleText text = open(page, text(seed)).text();
@@ -126,12 +128,10 @@ class WordEntriesTest {
             List<String> actual = new ArrayList<>();
             vocabulary.split(
                     text.chars(), text.tokens(), 0, end, (row, from, to) -> expected.add(row + " " + from + " " + to));
-            vocabulary.split(
-                    page.entries(),
-                    Field.TOPIC_SUBWORDS,
-                    0,
-                    end,
-                    (row, from, to) -> actual.add(row + " " + from + " " + to));
+            vocabulary.split(page.entries(), Field.TOPIC_SUBWORDS, 0, end, found);
+            for (int i = 0; i < found.size(); i++) {
+                actual.add(found.rows()[i] + " " + found.start(i) + " " + found.end(i));
+            }
             assertThat(actual).as("seed %d", seed).isNotEmpty().isEqualTo(expected);
         }
     }

@@ -71,22 +71,31 @@ public final class ContentWeights {
 
     /** Returns the log-odds that a paragraph has some content. */
     double score(Content content, ParagraphWords words) {
+        int shift = shift(content);
         int sum = 0;
         for (int i = 0; i < words.size(); i++) {
-            sum += inSteps(content, words.row(i));
+            sum += inSteps(levels(words.row(i)), shift);
         }
         return biases[content.ordinal()] + sum * (steps[content.ordinal()] / words.norm());
     }
 
     /** Returns one subword's part of the {@link #score}. */
     double term(Content content, ParagraphWords words, int subword) {
-        return inSteps(content, words.row(subword)) * (steps[content.ordinal()] / words.norm());
+        return inSteps(levels(words.row(subword)), shift(content)) * (steps[content.ordinal()] / words.norm());
     }
 
-    private int inSteps(Content content, int row) {
+    private int levels(int row) {
         int at = row * ROW_BYTES;
-        int bits = (levels[at] & 0xFF) | (levels[at + 1] & 0xFF) << Byte.SIZE | levels[at + 2] << (2 * Byte.SIZE);
-        int level = bits << (Integer.SIZE - BITS * (content.ordinal() + 1)) >> (Integer.SIZE - BITS);
+        return (levels[at] & 0xFF) | (levels[at + 1] & 0xFF) << Byte.SIZE | levels[at + 2] << (2 * Byte.SIZE);
+    }
+
+    /** Returns the shift that moves the level of a content to the highest bits. */
+    private static int shift(Content content) {
+        return Integer.SIZE - BITS * (content.ordinal() + 1);
+    }
+
+    private static int inSteps(int levels, int shift) {
+        int level = levels << shift >> (Integer.SIZE - BITS);
         return level * Math.abs(level);
     }
 

@@ -26,14 +26,10 @@ public final class WordPairs {
     private static final long MARK = FeatureKeys.of("mark");
     private static final long NUMBER = FeatureKeys.of("number");
 
-    /** One bit per row. */
-    private final long[] seen = new long[ROWS / Long.SIZE];
+    /** For item i, the row of its pair with the previous item is at 2i, and its own at 2i + 1. The edges are the items -1 and itemCount. */
+    private final int[] sequence = new int[MAX_FEATURES];
 
-    // By feature: its row, and its first and last item. The edges are the items -1 and itemCount.
-    private final int[] rows = new int[MAX_FEATURES];
-    private final int[] firstItems = new int[MAX_FEATURES];
-    private final int[] lastItems = new int[MAX_FEATURES];
-    private int size;
+    private final DistinctRows features = new DistinctRows(ROWS, MAX_FEATURES);
 
     // By item, which is a word or a mark: its offsets in the page.
     private final int[] starts = new int[MAX_ITEMS];
@@ -46,7 +42,8 @@ public final class WordPairs {
 
     /** Reads the paragraphs from {@code first} to {@code last}, inclusive, as one. */
     public void read(AnalyzedPage page, int first, int last) {
-        clear();
+        itemCount = 0;
+        previous = EDGE;
         ArticleText text = page.entries().text();
         Tokens tokens = text.tokens();
         char[] chars = text.chars();
@@ -57,7 +54,9 @@ public final class WordPairs {
             if (start < offset) {
                 continue; // inside an address
             }
-            addMarks(chars, offset, start);
+            if (start != offset + 1 || chars[offset] != ' ') {
+                addMarks(chars, offset, start);
+            }
             offset = tokens.end(token);
             if (startsAddress(chars, start, offset, end)) {
                 offset = nextSpace(chars, offset, end);
@@ -66,18 +65,9 @@ public final class WordPairs {
             }
         }
         addMarks(chars, offset, end);
-        if (itemCount > 0 && itemCount < MAX_ITEMS) {
-            add(FeatureKeys.mix(previous, EDGE), itemCount - 1, itemCount);
-        }
-    }
-
-    private void clear() {
-        for (int i = 0; i < size; i++) {
-            seen[rows[i] / Long.SIZE] = 0;
-        }
-        size = 0;
-        itemCount = 0;
-        previous = EDGE;
+        sequence[2 * itemCount] = rowOf(FeatureKeys.mix(previous, EDGE));
+        boolean hasEnd = itemCount > 0 && itemCount < MAX_ITEMS;
+        features.read(sequence, 2 * itemCount + (hasEnd ? 1 : 0));
     }
 
     /** Returns whether a word is a scheme, as in {@code https://}, or a host before a path, as in {@code t.co/}. */
@@ -126,42 +116,36 @@ public final class WordPairs {
         if (itemCount < MAX_ITEMS) {
             starts[itemCount] = start;
             ends[itemCount] = end;
-            add(FeatureKeys.mix(previous, key), itemCount - 1, itemCount);
+            sequence[2 * itemCount] = rowOf(FeatureKeys.mix(previous, key));
             previous = FeatureKeys.mix(FeatureKeys.WORD, key);
-            add(previous, itemCount, itemCount);
+            sequence[2 * itemCount + 1] = rowOf(previous);
             itemCount++;
         }
     }
 
-    private void add(long key, int firstItem, int lastItem) {
-        int row = (int) (key >>> (Long.SIZE - ROW_BITS));
-        if ((seen[row / Long.SIZE] & (1L << row)) == 0) {
-            seen[row / Long.SIZE] |= 1L << row;
-            rows[size] = row;
-            firstItems[size] = firstItem;
-            lastItems[size++] = lastItem;
-        }
+    private static int rowOf(long key) {
+        return (int) (key >>> (Long.SIZE - ROW_BITS));
     }
 
     /** Returns the number of features. */
     public int size() {
-        return size;
+        return features.size();
     }
 
     public int row(int feature) {
-        return rows[feature];
+        return features.row(feature);
     }
 
     /** Returns the divisor that makes sums over long and short paragraphs comparable. */
     public double norm() {
-        return Math.sqrt(Math.max(1, size));
+        return Math.sqrt(Math.max(1, size()));
     }
 
     /** Returns the name of a feature in an explanation, such as {@code word:sign up} or {@code word:^ read}. */
     String name(int feature, char[] chars) {
-        String last = item(lastItems[feature], chars);
-        return "word:"
-                + (firstItems[feature] == lastItems[feature] ? last : item(firstItems[feature], chars) + " " + last);
+        int place = features.place(feature);
+        String last = item(place / 2, chars);
+        return "word:" + (place % 2 == 1 ? last : item(place / 2 - 1, chars) + " " + last);
     }
 
     private String item(int item, char[] chars) {
