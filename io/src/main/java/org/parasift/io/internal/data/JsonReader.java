@@ -144,7 +144,7 @@ public final class JsonReader extends DataReader {
     /** Returns the object's record, or null if it is a wrapper whose records come next. */
     private @Nullable DataRecord object() {
         String text = parsedLine != null ? parsedLine.source() : decode(objects.end(), 0, objects.line());
-        boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
+        boolean oneLine = (parsedLine != null || text.indexOf('\n') < 0) && text.indexOf('\r') < 0;
         String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
         if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
             together.addAll(JsonRows.of(JsonSyntax.exactTree(line), options.fields()));
