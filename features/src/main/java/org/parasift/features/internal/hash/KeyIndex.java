@@ -69,6 +69,11 @@ public final class KeyIndex {
         return foundRow(probe(key, (int) (key >>> shift))) - 1;
     }
 
+    /** Returns the note of a key, or 0 if it is absent. */
+    public int note(long key) {
+        return foundNote(probe(key, (int) (key >>> shift)) & ~keyMask);
+    }
+
     /**
      * Looks up a range of keys and writes one entry per key for {@link #foundRow} and {@link #foundNote}. It reads the
      * first slot of every key before comparing any, so that the cache misses overlap.

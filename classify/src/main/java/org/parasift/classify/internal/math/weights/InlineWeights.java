@@ -53,6 +53,11 @@ public final class InlineWeights {
         return KeyTable.of(keys, keyBits, notes);
     }
 
+    /** Returns one column's weight from a key's note in the table. */
+    float weight(int note, int column) {
+        return (float) weightOf[column * BYTES + (note >>> (column * Byte.SIZE) & 0xFF)];
+    }
+
     /** Writes the scores of a vector whose features were looked up in the table. */
     public void score(double[] bias, FeatureBuffer vector, double[] into) {
         double a = bias[0];

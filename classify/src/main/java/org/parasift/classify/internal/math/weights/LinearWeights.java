@@ -140,7 +140,9 @@ public final class LinearWeights {
 
     /** Returns the weight of a feature, or 0 if it is unknown. */
     public float weightOf(long key, int column) {
-        return weight(table.row(key), column);
+        return inline == null
+                ? weight(table.row(key), column)
+                : inline.weight(table.index().note(key), column);
     }
 
     public Quantization quantization() {
