@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -29,7 +28,7 @@ final class TableArticles {
     private final List<List<Example>> articles = new ArrayList<>();
 
     /** The text that each labelled row stands for. The hash code of a row would cover its whole article. */
-    private final Map<Example, Example> originals = new IdentityHashMap<>();
+    private final IdentityHashMap<Example, Example> originals = new IdentityHashMap<>();
 
     /** Arranges texts, which must be in random order. */
     TableArticles(List<Example> texts, long seed) {

@@ -3,6 +3,8 @@ package org.parasift.train.internal.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,11 +48,10 @@ class LogisticRegressionTest {
         LogisticRegression.Fit fit = numbered.fit(FEATURES, 3);
 
         for (int feature = 0; feature < FEATURES; feature++) {
-            double probability = expected.predict(
+            Map<String, Label> scores = expected.predict(
                             new ArrayExample<>(new Label("any"), new String[] {"f" + feature}, new double[] {1}))
-                    .getOutputScores()
-                    .get("positive")
-                    .getScore();
+                    .getOutputScores();
+            double probability = Objects.requireNonNull(scores.get("positive")).getScore();
             assertThat(fit.bias() + fit.weights()[feature])
                     .isCloseTo(Math.log(probability / (1 - probability)), within(1e-3));
         }

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SimilarRowsTest {
     private static final double MINIMUM = 0.45;
-    private static final IntPredicate WANTED = row -> row % 3 > 0;
 
     /** The tables are too small to reach the limits of the search. */
     @Test
@@ -23,13 +21,17 @@ class SimilarRowsTest {
             SimilarRows index = new SimilarRows(rows, MINIMUM);
             for (int i = 0; i < 50; i++) {
                 int[] text = features(random);
-                int closest = index.closest(text, WANTED);
+                int closest = index.closest(text, SimilarRowsTest::isWanted);
 
                 assertThat(closest).as("seed %d", seed).isEqualTo(closestOfAll(rows, text));
                 found += closest < 0 ? 0 : 1;
             }
         }
         assertThat(found).isGreaterThan(500);
+    }
+
+    private static boolean isWanted(int row) {
+        return row % 3 > 0;
     }
 
     /** Draws from the last rows of the table, and may be empty. */
@@ -50,6 +52,6 @@ class SimilarRowsTest {
                 closest = row;
             }
         }
-        return WANTED.test(closest) ? closest : -1;
+        return isWanted(closest) ? closest : -1;
     }
 }
