@@ -8,12 +8,13 @@ import org.parasift.features.internal.text.Chars;
 import org.parasift.features.internal.text.WordEntries;
 import org.parasift.features.internal.text.WordEntries.Field;
 import org.parasift.features.internal.vectors.SubwordList;
+import org.parasift.features.internal.vectors.SubwordSink;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
 /** What one unit is about, for comparing it with the others. Reusable. */
-final class UnitSummary implements Subwords.Sink {
+final class UnitSummary implements SubwordSink {
     /** The length from which a unit counts as prose. */
     static final int PROSE = 100;
 

@@ -3,7 +3,7 @@ package org.parasift.features.internal.vectors;
 import java.util.Arrays;
 
 /** The occurrences of {@link Subwords} in a range of tokens, in order. Reusable; owned by one thread. */
-public final class SubwordList implements Subwords.Sink {
+public final class SubwordList implements SubwordSink {
     private int[] rows = new int[256];
     private int[] starts = new int[rows.length];
     private int[] ends = new int[rows.length];

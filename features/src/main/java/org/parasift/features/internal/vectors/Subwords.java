@@ -30,18 +30,6 @@ public final class Subwords {
     private final KeyTable table;
     private final boolean splitsWords;
 
-    /** Receives the entries found in a text. */
-    public interface Sink {
-        /**
-         * Receives one occurrence of an entry.
-         *
-         * @param row the entry's row
-         * @param start the offset of the word that contains it, or of the entry itself in Chinese and Japanese
-         * @param end the end of that range, exclusive
-         */
-        void accept(int row, int start, int end);
-    }
-
     /**
      * Creates a vocabulary.
      *
@@ -78,7 +66,7 @@ public final class Subwords {
      * @param to the token after the last
      * @param sink receives the entries in order
      */
-    public void split(char[] chars, Tokens tokens, int from, int to, Sink sink) {
+    public void split(char[] chars, Tokens tokens, int from, int to, SubwordSink sink) {
         for (int t = from; t < to; t++) {
             int start = tokens.start(t);
             if (isUnspaced(tokens.kind(t))) {
@@ -98,7 +86,7 @@ public final class Subwords {
     }
 
     /**
-     * Gives the same result as {@link #split(char[], Tokens, int, int, Sink)}, but splits only words that are new to the
+     * Gives the same result as {@link #split(char[], Tokens, int, int, SubwordSink)}, but splits only words that are new to the
      * thread. Internal to Parasift, and may change in any release.
      *
      * @param article the tokens
@@ -176,7 +164,7 @@ public final class Subwords {
         return kind == TokenKind.IDEOGRAPH || kind == TokenKind.HIRAGANA || kind == TokenKind.KATAKANA;
     }
 
-    private void match(char[] chars, int start, int end, boolean word, Sink sink) {
+    private void match(char[] chars, int start, int end, boolean word, SubwordSink sink) {
         boolean atWordStart = word;
         for (int at = start; at < end; ) {
             int stop = Math.min(end, at + (word ? MAX_LENGTH : MAX_UNSPACED_LENGTH));
