@@ -318,7 +318,8 @@ def _examples(texts: Iterable[object], labels: Iterable[object], titles: Iterabl
 
 def _run(arguments: Sequence[str], stdin: bytes = b"") -> Output:
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        return _communicate(_java.command(_java.portable(arguments, Path(folder))), stdin)
+        command = _java.command(_java.portable(arguments, Path(folder)), input_bytes=len(stdin) or None)
+        return _communicate(command, stdin)
 
 
 def _communicate(command: Sequence[str], stdin: bytes, cwd: str | None = None) -> Output:
