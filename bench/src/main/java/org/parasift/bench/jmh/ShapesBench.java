@@ -26,11 +26,11 @@ public class ShapesBench {
 
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
     private final Article[] articles = articles(text);
-    private final TokenizerAdapter.Parasift columns = new TokenizerAdapter.Parasift(new Tokens());
+    private final TokenizerAdapter.Parasift columns = new TokenizerAdapter.Parasift(Tokens.withoutHashes());
     private final TokenizerAdapter.Lucene lucene = new TokenizerAdapter.Lucene();
     private final Tokenizer tokenizer = Tokenizer.standard();
     private final TokenCursor cursor = tokenizer.cursor();
-    private final Tokens tokens = new Tokens();
+    private final Tokens tokens = Tokens.withoutHashes();
     private final TokenizedArticle filled = new TokenizedArticle();
     private final char[][] chars =
             Arrays.stream(text.paragraphs()).map(String::toCharArray).toArray(char[][]::new);
