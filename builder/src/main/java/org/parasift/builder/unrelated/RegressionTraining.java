@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
 import org.parasift.classify.internal.parts.unrelated.Inputs;
@@ -77,9 +78,7 @@ final class RegressionTraining {
     private LogisticRegression.Fit fitStandardized(double[] means, double[] scales, double cost) {
         LogisticRegression.Fit fit;
         do {
-            LogisticRegression regression = new LogisticRegression();
-            rows.forEach(row -> regression.add(row.isSpam, standardized(row.inputs, means, scales)));
-            fit = regression.fit(means.length, cost);
+            fit = fitUsed(means, scales, cost);
         } while (dropNearlyConstant(fit, scales));
         return fit;
     }
@@ -108,12 +107,25 @@ final class RegressionTraining {
         return sum / rows.size();
     }
 
-    private static SparseRow standardized(Inputs inputs, double[] means, double[] scales) {
+    /** Fits the inputs whose scale is not 0. The others get the weight 0, and the provenance does not count them. */
+    private LogisticRegression.Fit fitUsed(double[] means, double[] scales, double cost) {
+        int[] used =
+                IntStream.range(0, scales.length).filter(i -> scales[i] > 0).toArray();
+        LogisticRegression regression = new LogisticRegression();
+        rows.forEach(row -> regression.add(row.isSpam, standardized(row.inputs, used, means, scales)));
+        LogisticRegression.Fit fit = regression.fit(used.length, cost);
+        double[] weights = new double[scales.length];
+        for (int column = 0; column < used.length; column++) {
+            weights[used[column]] = fit.weights()[column];
+        }
+        return new LogisticRegression.Fit(fit.bias(), weights, fit.provenance());
+    }
+
+    private static SparseRow standardized(Inputs inputs, int[] used, double[] means, double[] scales) {
         SparseRow features = new SparseRow();
-        for (int i = 0; i < means.length; i++) {
-            if (scales[i] > 0) {
-                features.put(i, (inputs.get(Evidence.ALL.get(i)) - means[i]) * scales[i]);
-            }
+        for (int column = 0; column < used.length; column++) {
+            int i = used[column];
+            features.put(column, (inputs.get(Evidence.ALL.get(i)) - means[i]) * scales[i]);
         }
         return features;
     }
