@@ -5,23 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.SortedMap;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.data.ArticleLabels;
-import org.parasift.train.internal.data.TrainedOn;
-import org.parasift.train.internal.finetune.BaseInputs.Extracted;
-import org.parasift.train.internal.fit.Fitter;
-import org.parasift.train.internal.text.Sketches;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.parasift.train.internal.tuning.TopicSetting;
@@ -48,28 +40,13 @@ public final class FineTuner {
     public static final String TOPIC = TopicSetting.KEY;
 
     /** The manifest key for the number of spam paragraphs that were not learned, because they read like story text. */
-    public static final String LEFT_OUT = "fineTuning.leftOut";
+    public static final String LEFT_OUT = TuningSteps.LEFT_OUT;
 
     /** Larger data sets are sampled, by whole articles, down to this number of paragraphs. */
     public static final int MOST_PARAGRAPHS = 40_000;
 
-    /** The manifest entry that {@link Model#withDropThreshold} adds. */
-    private static final String MOVED_THRESHOLD = "topicFilter.dropThreshold";
-
-    private static final String THRESHOLD = "fineTuning.dropThreshold";
-    private static final String HASH = "data.sha256.";
-    private static final String VERSION = "version.parasift";
-
-    /** The model with the standard labels. */
-    final ModelImpl base;
-
-    final CleaningLabels labels;
-    final BaseInputs inputs;
-    final TopicLabels topicLabels;
-    final TopicFit topicFit;
-    final long seed;
-    private final Sketches known;
-    private final WordPenalty penalty;
+    private final TuningSteps steps;
+    private final long seed;
 
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
@@ -82,13 +59,7 @@ public final class FineTuner {
             throw new IllegalArgumentException(
                     "fine-tuning requires the built-in model, or one that is derived from it");
         }
-        this.labels = CleaningLabels.of(start);
-        this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
-        this.inputs = new BaseInputs(base);
-        this.topicLabels = new TopicLabels(base);
-        this.topicFit = new TopicFit(base);
-        this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
-        this.penalty = new WordPenalty(base.pipeline().extractor());
+        this.steps = new TuningSteps(start);
         this.seed = seed;
     }
 
@@ -116,9 +87,9 @@ public final class FineTuner {
         List<Example> rows = standard(corpus.counted());
         Model model = fit(rows, OptionalDouble.empty(), true, leftOut);
         List<List<Example>> articles = sample(rows);
-        List<TrainingRow> named =
-                trainingRows(articles, articles.stream().map(inputs::extract).toList(), new Recurrence(List.of()));
-        return stored(ModelImpl.of(model).withNames(inputs.names(model, named)), corpus);
+        List<TrainingRow> named = TuningSteps.trainingRows(
+                articles, articles.stream().map(steps.inputs::extract).toList(), new Recurrence(List.of()));
+        return steps.stored(ModelImpl.of(model).withNames(steps.inputs.names(model, named)), corpus);
     }
 
     /** Analyzes a corpus of single texts, for a model to store and for its folds. */
@@ -128,7 +99,7 @@ public final class FineTuner {
 
     private TableTuner table(List<Example> rows, boolean isForStorage) {
         return new TableTuner(
-                this, sample(standard(rows)).stream().flatMap(List::stream).toList(), isForStorage);
+                steps, sample(standard(rows)).stream().flatMap(List::stream).toList(), seed, isForStorage);
     }
 
     /**
@@ -140,26 +111,10 @@ public final class FineTuner {
                 .map(rows -> corpus.standalone() ? WholeArticles.paragraphs(rows.get(0)) : rows)
                 .map(rows -> rows.stream().map(TopicLabels::standard).toList())
                 .toList();
-        return stored(forPages(start(topicFit.of(topicLabels.of(articles), true), 0), List.of()), corpus);
-    }
-
-    Model stored(Model model, Corpus corpus) {
-        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
-        // The prefixes keep the base model's files and articles apart from new ones with the same names.
-        base.manifest().forEach((key, value) -> {
-            if (key.startsWith(HASH)) {
-                manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
-            } else if (!key.equals(TrainedOn.SKETCHES) && !key.equals("recipe") && !key.startsWith("settings.")) {
-                manifest.put("base." + key, value);
-            }
-        });
-        String inherited =
-                known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
-        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.standalone() ? List.of() : corpus.articles()));
-        manifest.put("recipe", base.recipe().toString());
-        manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
-        return labels.named(ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN));
+        return steps.stored(
+                steps.forPages(
+                        TuningSteps.start(steps.topicFit.of(steps.topicLabels.of(articles), true), 0), List.of()),
+                corpus);
     }
 
     /**
@@ -167,12 +122,12 @@ public final class FineTuner {
      * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
-        return labels.named(fit(standard(rows), OptionalDouble.empty(), false, leftOut -> {}));
+        return steps.labels.named(fit(standard(rows), OptionalDouble.empty(), false, leftOut -> {}));
     }
 
     /** Fits a model for scoring in half the time, with a given drop threshold where it would otherwise select one. */
     public Model fit(List<Example> rows, double dropThreshold) {
-        return labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
+        return steps.labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
     }
 
     /** Fits a model for scoring single texts. The rows may be empty. */
@@ -182,7 +137,7 @@ public final class FineTuner {
 
     /** Gives rows the standard labels. An unknown label is refused, because it would be learned as story. */
     private List<Example> standard(List<Example> rows) {
-        List<String> own = labels.names().named(base.labels());
+        List<String> own = steps.labels.names().named(steps.base.labels());
         for (Example row : rows) {
             if (row.isCounted() && !own.contains(row.label())) {
                 throw new IllegalArgumentException("label " + MalformedDataException.quote(row.label()) + " in article "
@@ -190,7 +145,7 @@ public final class FineTuner {
                         + "; for other names, use Training with dropLabels)");
             }
         }
-        return labels.standard(rows);
+        return steps.labels.standard(rows);
     }
 
     private Model fit(
@@ -199,135 +154,36 @@ public final class FineTuner {
         Recurrence recurrence =
                 new Recurrence(articles.stream().flatMap(List::stream).toList());
         List<List<Example>> teaching = articles.parallelStream()
-                .filter(own -> topicLabels.teachParagraphs(own)
-                        && !inputs.extract(own).inputs().isEmpty())
+                .filter(own -> steps.topicLabels.teachParagraphs(own)
+                        && !steps.inputs.extract(own).inputs().isEmpty())
                 .toList();
-        List<TrainingRow> paragraphs =
-                trainingRows(teaching, teaching.stream().map(inputs::extract).toList(), recurrence);
-        Model model = start(topicFit.of(topicLabels.of(shuffled(rows)), isForStorage), paragraphs.size());
+        List<TrainingRow> paragraphs = TuningSteps.trainingRows(
+                teaching, teaching.stream().map(steps.inputs::extract).toList(), recurrence);
+        Model model = TuningSteps.start(
+                steps.topicFit.of(steps.topicLabels.of(shuffled(rows)), isForStorage), paragraphs.size());
         if (paragraphs.isEmpty()) {
-            return forPages(model, teaching);
+            return steps.forPages(model, teaching);
         }
         List<Article> taught =
                 teaching.stream().map(own -> own.get(0).article()).toList();
-        int newArticles = taught.size() - known.copies(taught).size();
-        CorrectionFit fit = correction(newArticles);
-        Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
+        int newArticles = taught.size() - steps.known.copies(taught).size();
+        CorrectionFit fit = steps.correction(newArticles);
+        Model corrected = steps.corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
-        List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
+        List<String> story =
+                TuningSteps.texts(teaching.stream().flatMap(List::stream).toList(), false);
         corrected = ModelImpl.of(corrected).withTaughtSpam(List.of(), story);
-        return forPages(
-                withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
+        return steps.forPages(
+                TuningSteps.withUnrelatedPass(
+                        corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
                 teaching);
-    }
-
-    static List<TrainingRow> trainingRows(
-            List<List<Example>> articles, List<Extracted> extracted, Recurrence recurrence) {
-        List<TrainingRow> rows = new ArrayList<>();
-        for (int a = 0; a < articles.size(); a++) {
-            for (Example row : articles.get(a)) {
-                TrainingRow.Input input = extracted.get(a).inputs().get(row.paragraph());
-                if (input != null) {
-                    rows.add(new TrainingRow(row, input, a, TrainingRow.isSpam(row) && recurrence.recurs(row)));
-                }
-            }
-        }
-        return rows;
-    }
-
-    /** Returns the base model with its new topic filter and the first entries of its new manifest. */
-    static Model start(TopicFit.Result topic, int paragraphs) {
-        SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
-        // Only these entries and the model's options carry over.
-        manifest.keySet().retainAll(List.of("subject", THRESHOLD));
-        manifest.putAll(topic.manifest());
-        manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs));
-        return topic.model().withManifest(manifest);
-    }
-
-    /** Makes a network use the markup of web pages, and apply the labels to their blocks. */
-    Model forPages(Model model, List<List<Example>> articles) {
-        if (!hasNetwork(model)) {
-            return model;
-        }
-        List<Example> rows = articles.stream().flatMap(List::stream).toList();
-        OptionalDouble forText = hasSelectedThresholds()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(model.policy().drop());
-        ModelImpl own = ModelImpl.of(model);
-        return (own.usesMarkup() ? own : own.withBuiltInMarkup())
-                .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
-    }
-
-    static List<String> texts(List<Example> rows, boolean ofSpam) {
-        return rows.stream()
-                .filter(row -> TrainingRow.isSpam(row) == ofSpam)
-                .map(Example::text)
-                .toList();
-    }
-
-    static boolean hasNetwork(Model model) {
-        return ModelImpl.of(model).network().isPresent();
-    }
-
-    CorrectionFit correction(int newArticles) {
-        return new CorrectionFit(newArticles, base.calibration(), penalty);
-    }
-
-    /** Adds the correction and its drop threshold to a model. */
-    Model corrected(
-            Model model, List<TrainingRow> rows, CorrectionFit fit, int newArticles, OptionalDouble dropThreshold) {
-        CorrectionFit.Result fitted = fit.of(rows);
-        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        manifest.putAll(fitted.provenance());
-        manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
-        double drop = base.policy().drop();
-        if (hasSelectedThresholds()) {
-            manifest.put(THRESHOLD, "that of the base model");
-        } else {
-            double lowest = CorrectionFit.lowestThreshold(base.policy(), newArticles);
-            drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
-            manifest.put(THRESHOLD, Double.toString(drop));
-        }
-        Model tuned =
-                ModelImpl.of(model).fineTuned(fitted.tuning()).orElseThrow().withManifest(manifest);
-        return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
-    }
-
-    /** Teaches a model's pass for unrelated paragraphs, if any, and reports the labels that neither fit has used. */
-    static Model withUnrelatedPass(
-            Model model,
-            List<List<Example>> articles,
-            List<Example> uncorrected,
-            double storyFloor,
-            Consumer<Example> leftOut) {
-        Model tuned = model;
-        List<Example> unused = uncorrected;
-        if (ModelImpl.of(model).removesUnrelated()) {
-            UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
-            tuned = fit.fit();
-            unused = uncorrected.stream().filter(fit::leavesOut).toList();
-        }
-        unused.forEach(leftOut);
-        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        manifest.put(LEFT_OUT, Integer.toString(unused.size()));
-        return tuned.withManifest(manifest);
-    }
-
-    /** Returns whether the user tuned or set the base model's thresholds, which then stay as they are. */
-    private boolean hasSelectedThresholds() {
-        Map<String, String> manifest = base.manifest();
-        boolean byFineTuning = Double.toString(base.policy().drop()).equals(manifest.get(THRESHOLD));
-        return !byFineTuning
-                && manifest.keySet().stream()
-                        .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
     }
 
     /** Returns whether at least half of the articles are in a language that the base model supports. */
     public boolean supportsLanguage(List<Example> rows) {
         List<List<Example>> articles = sample(rows);
         long supported = articles.parallelStream()
-                .filter(article -> !inputs.extract(article).inputs().isEmpty())
+                .filter(article -> !steps.inputs.extract(article).inputs().isEmpty())
                 .count();
         return 2 * supported >= articles.size();
     }

@@ -17,7 +17,6 @@ import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.finetune.SpamAnchors.Neighbour;
 import org.parasift.train.internal.fit.KeyNumbers;
 import org.parasift.train.internal.fit.LogisticRegression;
@@ -73,13 +72,9 @@ final class SingleTextFit {
     private final List<Row> rows;
     private final List<SingleTextRow> anchors;
 
-    private record Row(Example text, SingleTextRow features) {
+    private record Row(Example text, SingleTextRow features, boolean isSample) {
         boolean isSpam() {
             return TrainingRow.isSpam(text);
-        }
-
-        boolean isSample() {
-            return text.kind().equals(SAMPLE);
         }
     }
 
@@ -94,11 +89,21 @@ final class SingleTextFit {
         Model general = start.withTemplates(SiteTemplates.NONE);
         ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(general)
                 .withNetworkParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength))));
-        this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
-                .map(text -> classifier.score(text.input()).singleTextRow().map(features -> new Row(text, features)))
-                .flatMap(Optional::stream)
+        this.rows = Stream.concat(
+                        rows(classifier, texts, false).stream(),
+                        rows(classifier, sampleStory(spam, story).toList(), true).stream())
                 .toList();
         this.anchors = spam < MANY_SPAM_ROWS ? anchors(general, classifier) : List.of();
+    }
+
+    private static List<Row> rows(ArticleClassifier classifier, List<Example> texts, boolean areSample) {
+        return texts.parallelStream()
+                .map(text -> classifier
+                        .score(text.input())
+                        .singleTextRow()
+                        .map(features -> new Row(text, features, areSample)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static List<SingleTextRow> anchors(Model start, ArticleClassifier extractor) {
@@ -147,8 +152,7 @@ final class SingleTextFit {
         List<String> sample = StorySample.PARAGRAPHS;
         int count = (int) Math.max(0, Math.min(sample.size(), spam / MOST_SPAM - story));
         return IntStream.range(0, count)
-                .mapToObj(i -> Example.ofText(SAMPLE, sample.get(i * sample.size() / count), "on-topic", "")
-                        .withLabel("on-topic", SAMPLE, Sure.YES));
+                .mapToObj(i -> Example.ofText(SAMPLE, sample.get(i * sample.size() / count), "on-topic", ""));
     }
 
     /** Allows twice the 95th percentile, so that a few whole articles in the table do not extend the limit. */

@@ -53,13 +53,13 @@ final class ArticleTuningRoute implements Route {
 
         progress.step("training from scratch", 2, STEPS);
         Candidate settings = Candidate.fast(corpus);
-        List<Fold> scratchFolds = new ArrayList<>();
-        ScoredModel scratch = LinearTraining.of(corpus, () -> options.split(corpus), settings, options)
-                .train(LabelOptions.MOST_PROBABLE, List.of(), Progress.NONE, scratchFolds::add);
+        LinearTraining scratch = LinearTraining.of(corpus, () -> options.split(corpus), settings, options)
+                .validated();
+        List<Fold> scratchFolds = scratch.fitted();
 
         progress.step("cross-validating the fine-tuned model", 3, STEPS);
         List<Fold> tunedFolds = tuned.crossValidate(scratch.split());
-        HeldOut heldOut = HeldOut.of(tuned, scratch.predictions(), tunedFolds);
+        HeldOut heldOut = HeldOut.of(tuned, scratch.crossValidate(LabelOptions.MOST_PROBABLE), tunedFolds);
         Optional<HeldOut> bySite = options.siteSplit(corpus).map(sites -> {
             progress.step("cross-validating by site", 4, STEPS);
             return HeldOut.of(
@@ -72,7 +72,10 @@ final class ArticleTuningRoute implements Route {
         boolean isTuned = selection.fineTuned();
 
         progress.step("writing", 5, STEPS);
-        ScoredModel chosen = data.named(isTuned ? tuned.scored(scratch.split(), tunedFolds) : scratch.withRemovals());
+        ScoredModel chosen = data.named(
+                isTuned
+                        ? tuned.scored(scratch.split(), tunedFolds)
+                        : finished(scratch).withRemovals());
         for (Fold fold : isTuned ? tunedFolds : scratchFolds) {
             data.report(fold.model(), isTuned ? tuned.scorable(fold.predictions()) : fold.predictions(), progress);
         }
@@ -84,12 +87,20 @@ final class ArticleTuningRoute implements Route {
                 data.corpus(),
                 chosen.warned(warnings(tuned, objection, isTuned)).finished(data.columns()),
                 data.named(isTuned ? tuned.learner() : settings.learner(options.seed())),
-                metrics(chosen, tuned.knowsAllArticles() ? Optional.of(scratch) : Optional.empty(), selection),
+                metrics(
+                        chosen,
+                        tuned.knowsAllArticles() ? Optional.of(finished(scratch)) : Optional.empty(),
+                        selection),
                 data.named(base),
                 selection,
                 selection,
                 isTuned ? tuned.leftOut() : List.of(),
                 objection);
+    }
+
+    /** Fits the model from scratch on all rows, which few runs need. */
+    private static ScoredModel finished(LinearTraining scratch) {
+        return scratch.train(LabelOptions.MOST_PROBABLE, List.of(), Progress.NONE, fold -> {});
     }
 
     /** Checks the labels, and compares the chosen model's held-out predictions with the base model under each fold's topic filter. */

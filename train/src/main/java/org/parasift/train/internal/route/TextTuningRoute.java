@@ -72,15 +72,20 @@ final class TextTuningRoute implements Route {
         FineTuner tuner = new FineTuner(base.model(), options.seed());
         List<Example> leftOut = new ArrayList<>();
         TableTuner table = tuner.table(corpus);
-        // The final fit is independent of the folds, so it runs beside them.
+        // The final fit is independent of the folds, so it runs in parallel with them.
         ForkJoinTask<Model> onAll =
                 ForkJoinTask.adapt(() -> table.fit(corpus, leftOut::add)).fork();
 
-        progress.step("cross-validating the fine-tuned model", 2, STEPS);
-        List<List<Prediction>> folds = crossValidate(table, split, progress);
-
-        progress.step("training from scratch", 3, STEPS);
-        Candidates.Selected scratch = Candidates.defaults(corpus).select(corpus, () -> split, options, Progress.NONE);
+        List<List<Prediction>> folds;
+        Candidates.Selected scratch;
+        try {
+            progress.step("cross-validating the fine-tuned model", 2, STEPS);
+            folds = crossValidate(table, split, progress);
+            progress.step("training from scratch", 3, STEPS);
+            scratch = Candidates.defaults(corpus).select(corpus, () -> split, options, Progress.NONE);
+        } finally {
+            onAll.quietlyJoin(); // an interrupted run leaves no work behind
+        }
         List<Prediction> ofScratch = scratch.training().crossValidate(labelOptions);
         Model tuned = onAll.join();
         boolean allowsThresholds = ModelImpl.of(tuned).singleTexts().isPresent();

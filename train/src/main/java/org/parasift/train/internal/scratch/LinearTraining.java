@@ -65,6 +65,11 @@ public record LinearTraining(
         return new LinearTraining(corpus, split, own, other.trainer(), options, List.of());
     }
 
+    /** Fits all folds, and keeps them for {@link #train} and {@link #crossValidate}. */
+    public LinearTraining validated() {
+        return validated(true, any -> false);
+    }
+
     /**
      * Fits the folds in batches, and keeps them for {@link #train} and {@link #crossValidate}.
      *

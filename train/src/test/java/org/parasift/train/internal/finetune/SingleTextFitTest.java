@@ -68,7 +68,19 @@ class SingleTextFitTest {
                 .toList();
         FineTuner tuner = new FineTuner(ParagraphClassifier.builtIn().model(), 1);
 
-        Model fold = tuner.table(corpus).fit(part);
+        // No kind makes a row part of every fold.
+        Corpus withKinds = new Corpus(
+                corpus.name(),
+                corpus.file(),
+                true,
+                corpus.articles(),
+                corpus.examples().stream()
+                        .map(row -> row.withLabel(row.label(), "story sample", row.sure()))
+                        .toList(),
+                corpus.sha256ByFile(),
+                0);
+
+        Model fold = tuner.table(withKinds).fit(part);
 
         Model alone = tuner.fitTexts(part);
         assertThat(wordsOfSingleTexts(fold)).isEqualTo(wordsOfSingleTexts(alone));

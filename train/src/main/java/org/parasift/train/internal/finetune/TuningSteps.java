@@ -1,0 +1,177 @@
+package org.parasift.train.internal.finetune;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.template.PageTuning;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.finetune.BaseInputs.Extracted;
+import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.text.Sketches;
+import org.parasift.train.internal.tuning.CleaningLabels;
+
+/** The steps that fine-tuning on articles and on tables have in common, and what they need of the base model. Thread-safe. */
+final class TuningSteps {
+    static final String LEFT_OUT = "fineTuning.leftOut";
+
+    /** The manifest entry that {@link Model#withDropThreshold} adds. */
+    private static final String MOVED_THRESHOLD = "topicFilter.dropThreshold";
+
+    private static final String THRESHOLD = "fineTuning.dropThreshold";
+    private static final String HASH = "data.sha256.";
+    private static final String VERSION = "version.parasift";
+
+    /** The model with the standard labels. */
+    final ModelImpl base;
+
+    final CleaningLabels labels;
+    final BaseInputs inputs;
+    final TopicLabels topicLabels;
+    final TopicFit topicFit;
+
+    /** The articles that trained the base model. */
+    final Sketches known;
+
+    private final WordPenalty penalty;
+
+    TuningSteps(Model start) {
+        this.labels = CleaningLabels.of(start);
+        this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
+        this.inputs = new BaseInputs(base);
+        this.topicLabels = new TopicLabels(base);
+        this.topicFit = new TopicFit(base);
+        this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
+        this.penalty = new WordPenalty(base.pipeline().extractor());
+    }
+
+    static List<TrainingRow> trainingRows(
+            List<List<Example>> articles, List<Extracted> extracted, Recurrence recurrence) {
+        List<TrainingRow> rows = new ArrayList<>();
+        for (int a = 0; a < articles.size(); a++) {
+            for (Example row : articles.get(a)) {
+                TrainingRow.Input input = extracted.get(a).inputs().get(row.paragraph());
+                if (input != null) {
+                    rows.add(new TrainingRow(row, input, a, TrainingRow.isSpam(row) && recurrence.recurs(row)));
+                }
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the base model with its new topic filter and the first entries of its new manifest. */
+    static Model start(TopicFit.Result topic, int paragraphs) {
+        SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
+        // Only these entries and the model's options carry over.
+        manifest.keySet().retainAll(List.of("subject", THRESHOLD));
+        manifest.putAll(topic.manifest());
+        manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs));
+        return topic.model().withManifest(manifest);
+    }
+
+    /** Makes a network use the markup of web pages, and apply the labels to their blocks. */
+    Model forPages(Model model, List<List<Example>> articles) {
+        if (!hasNetwork(model)) {
+            return model;
+        }
+        List<Example> rows = articles.stream().flatMap(List::stream).toList();
+        OptionalDouble forText = hasSelectedThresholds()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(model.policy().drop());
+        ModelImpl own = ModelImpl.of(model);
+        return (own.usesMarkup() ? own : own.withBuiltInMarkup())
+                .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
+    }
+
+    static List<String> texts(List<Example> rows, boolean ofSpam) {
+        return rows.stream()
+                .filter(row -> TrainingRow.isSpam(row) == ofSpam)
+                .map(Example::text)
+                .toList();
+    }
+
+    static boolean hasNetwork(Model model) {
+        return ModelImpl.of(model).network().isPresent();
+    }
+
+    CorrectionFit correction(int newArticles) {
+        return new CorrectionFit(newArticles, base.calibration(), penalty);
+    }
+
+    /** Adds the correction and its drop threshold to a model. */
+    Model corrected(
+            Model model, List<TrainingRow> rows, CorrectionFit fit, int newArticles, OptionalDouble dropThreshold) {
+        CorrectionFit.Result fitted = fit.of(rows);
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        manifest.putAll(fitted.provenance());
+        manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
+        double drop = base.policy().drop();
+        if (hasSelectedThresholds()) {
+            manifest.put(THRESHOLD, "that of the base model");
+        } else {
+            double lowest = CorrectionFit.lowestThreshold(base.policy(), newArticles);
+            drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
+            manifest.put(THRESHOLD, Double.toString(drop));
+        }
+        Model tuned =
+                ModelImpl.of(model).fineTuned(fitted.tuning()).orElseThrow().withManifest(manifest);
+        return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
+    }
+
+    /** Teaches a model's pass for unrelated paragraphs, if any, and reports the labels that neither fit has used. */
+    static Model withUnrelatedPass(
+            Model model,
+            List<List<Example>> articles,
+            List<Example> uncorrected,
+            double storyFloor,
+            Consumer<Example> leftOut) {
+        Model tuned = model;
+        List<Example> unused = uncorrected;
+        if (ModelImpl.of(model).removesUnrelated()) {
+            UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
+            tuned = fit.fit();
+            unused = uncorrected.stream().filter(fit::leavesOut).toList();
+        }
+        unused.forEach(leftOut);
+        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
+        manifest.put(LEFT_OUT, Integer.toString(unused.size()));
+        return tuned.withManifest(manifest);
+    }
+
+    /** Returns whether the user tuned or set the base model's thresholds, which then stay as they are. */
+    private boolean hasSelectedThresholds() {
+        Map<String, String> manifest = base.manifest();
+        boolean byFineTuning = Double.toString(base.policy().drop()).equals(manifest.get(THRESHOLD));
+        return !byFineTuning
+                && manifest.keySet().stream()
+                        .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
+    }
+
+    /** Adds the self-checks, and the manifest of a model that is saved. */
+    Model stored(Model model, Corpus corpus) {
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
+        // The prefixes keep the base model's files and articles apart from new ones with the same names.
+        base.manifest().forEach((key, value) -> {
+            if (key.startsWith(HASH)) {
+                manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
+            } else if (!key.equals(TrainedOn.SKETCHES) && !key.equals("recipe") && !key.startsWith("settings.")) {
+                manifest.put("base." + key, value);
+            }
+        });
+        String inherited =
+                known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
+        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.standalone() ? List.of() : corpus.articles()));
+        manifest.put("recipe", base.recipe().toString());
+        manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
+        return labels.named(ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN));
+    }
+}
