@@ -73,6 +73,25 @@ class HelpLayoutTest {
                 .containsAll(required);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "clean, --any-topic --topic-threshold --output --out-dir --text-column --report --model",
+        "train, --any-topic --topic-threshold --output --text-column --label-column --drop-label --model"
+    })
+    void shortHelpListsWhatMostUsersNeed(String command, String needed) {
+        assertThat(options(String.join("\n", section(help(command + " -h"), "Common options"))))
+                .contains(needed.split(" ", -1));
+    }
+
+    @Test
+    void onlyTheFullHelpOfTrainHasTheDetailsOfItsMethods() {
+        String[] details = {"clearly worse than the starting model", "correct the topic filter", "20,000 rows"};
+        assertThat(unwrapped(help("train --help"))).contains(details);
+        assertThat(unwrapped(help("train -h")))
+                .contains("fine-tune the built-in model", "trained from scratch")
+                .doesNotContain(details);
+    }
+
     @Test
     void onlyTheFullHelpHasRareOptionsAliasesAndDetails() {
         String[] details = {"--largest-ratio", "--text-field", "A name ending in .gz", "byte for byte"};

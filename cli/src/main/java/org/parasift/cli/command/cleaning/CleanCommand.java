@@ -46,13 +46,10 @@ import picocli.CommandLine.Option;
  * Writes articles without the paragraphs that the model drops. This class checks the options and opens the outputs. A
  * {@link RecordCleaner} cleans each record, and a {@link StreamSink} or {@link FolderSink} writes it.
  */
-@Command(
-        name = "clean",
-        header = "Removes boilerplate from articles.",
-        description =
-                "Writes each article without the paragraphs that the model drops, and without boilerplate inside the"
-                        + " remaining lines. Paragraphs marked for review are kept. Table and JSONL output keep every input column.",
-        footer = """
+@Command(name = "clean", header = "Removes boilerplate from articles.", footer = """
+                Writes each article without the paragraphs that the model drops, and without boilerplate inside the \
+                remaining lines. Paragraphs marked for review are kept.
+
                 With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv, json or jsonl, byte \
                 for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text. \
                 Cleaning in place always writes a log, and prints the command that undoes it.
@@ -61,6 +58,7 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt
                   parasift clean articles.csv -o clean.csv --any-topic --learn-templates
                   parasift clean articles.csv -o clean.csv --report removed.html
+                  parasift clean articles.csv -o clean.csv --topic-threshold 0.7
                   parasift clean articles/ --out-dir clean/
                   parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean downloads/ -o corpus.csv --results --mark-duplicates

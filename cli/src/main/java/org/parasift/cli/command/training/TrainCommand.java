@@ -43,14 +43,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "train",
         header = "Trains a model on labelled data.",
-        description =
-                "For articles or single paragraphs labelled on-topic and spam, or with any two labels and --drop-label,"
-                        + " fine-tunes the built-in model, and compares it with a model from scratch by cross-validation."
-                        + " It writes nothing if the result is clearly worse than the starting model."
-                        + " Labels on whole articles correct the topic filter."
-                        + " Other labels are trained from scratch,"
-                        + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
+        description = "The labels on-topic and spam, or any two with --drop-label, fine-tune the built-in model."
+                + " Other labels are trained from scratch.",
         footer = """
+
+                Fine-tuning takes articles or single paragraphs, and compares the result with a model from scratch by \
+                cross-validation. It writes nothing if the result is clearly worse than the starting model. Labels on \
+                whole articles correct the topic filter. A model from scratch gets thresholds that find rare labels, \
+                and pretrained vectors if they help on up to 20,000 rows.
 
                 Examples:
                   parasift train
