@@ -22,7 +22,7 @@ record DocCommand(Path page, int line, String text, List<String> shown) {
     private static final String PROGRAM = "(?:[A-Z_]+=\\S+ )*(?:\\./)?(?:parasift|mvnw|git|spark-submit)";
     private static final String OTHERS = "java [^`]*\\.(?:java|jar)[^`]*|for \\w+ in [^`]*; do [^`]*|\\S+\\.sh [^`]*";
     private static final Pattern LINE =
-            Pattern.compile("(\\$ )?((?:source <\\()?" + PROGRAM + " [\\w-].*|" + OTHERS + ")");
+            Pattern.compile("(\\$ )?((?:source <\\(|echo '[^']*' \\| )?" + PROGRAM + " [\\w-].*|" + OTHERS + ")");
 
     /** In running text a program with a verb and nothing else names the verb, and so does the text of a link. */
     private static final Pattern WITHIN_TEXT =
