@@ -32,7 +32,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -43,11 +43,11 @@
     <picocli.version>4.7.7</picocli.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jackson.version>2.23.1</jackson.version>
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <brotli.version>0.1.2</brotli.version>
     <xz.version>1.13</xz.version>
     <jmh.version>1.37</jmh.version>
-    <lucene.version>9.12.3</lucene.version>
+    <lucene.version>10.6.1</lucene.version>
     <icu4j.version>78.3</icu4j.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -55,7 +55,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <commonmark.version>0.33.0</commonmark.version>
 
-    <error_prone.version>2.42.0</error_prone.version>
+    <error_prone.version>2.54.0</error_prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
@@ -82,7 +82,7 @@
     <test.timeout>300</test.timeout>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
+    <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <!-- Users get a version from here only if a module declares the dependency itself. DependencyVersionsTest in dist/src/it checks this. -->
@@ -254,10 +254,10 @@
         <artifactId>slf4j-nop</artifactId>
         <version>2.0.20</version>
       </dependency>
-      <!-- Pure Java, without further dependencies, 0.5 MB together. -->
+      <!-- Decompressors without further dependencies. -->
       <dependency>
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
+        <artifactId>aircompressor-v3</artifactId>
         <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
@@ -450,6 +450,13 @@
                   <exclude>META-INF/DEPENDENCIES</exclude>
                 </excludes>
               </filter>
+              <filter>
+                <!-- Native libraries. ParquetPages uses only the decompressors that are written in Java. -->
+                <artifact>io.airlift:aircompressor-v3</artifact>
+                <excludes>
+                  <exclude>aircompressor/**</exclude>
+                </excludes>
+              </filter>
             </filters>
             <transformers>
               <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
@@ -471,7 +478,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.10.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -503,7 +510,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -532,7 +539,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${jacoco.argLine} ${test.jvm.args}</argLine>
           <useModulePath>false</useModulePath>
@@ -553,7 +560,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.9.0</version>
+        <version>2.11.1</version>
         <!-- Only the plugin's spreadsheet reports need what these depend on, which would add 23 MB to the first build. -->
         <dependencies>
           <dependency>
@@ -570,7 +577,7 @@
           <dependency>
             <groupId>org.odftoolkit</groupId>
             <artifactId>odfdom-java</artifactId>
-            <version>0.12.0</version>
+            <version>0.13.0</version>
             <exclusions>
               <exclusion>
                 <groupId>*</groupId>
@@ -661,7 +668,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>house</id>
@@ -671,10 +678,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.6,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions/>
@@ -703,7 +710,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:EnumOrdinal:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*</arg>
+                <!-- AnnotateFormatMethod would add a dependency, and InlineFormatString objects to naming a long template. -->
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:EnumOrdinal:OFF -Xep:AnnotateFormatMethod:OFF -Xep:InlineFormatString:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <path>
@@ -818,7 +826,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

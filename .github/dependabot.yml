@@ -12,12 +12,6 @@ updates:
       - dependency-name: "ml.dmlc:*"
       - dependency-name: "com.microsoft.onnxruntime:*"
       - dependency-name: "ai.djl.huggingface:*"
-      - dependency-name: "com.google.errorprone:*"
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      - dependency-name: "org.apache.lucene:*"
-        update-types: ["version-update:semver-major"]
-      - dependency-name: "org.apache.opennlp:*"
-        update-types: ["version-update:semver-major"]
       - dependency-name: "com.ibm.icu:*"
         update-types: ["version-update:semver-major"]
       - dependency-name: "org.apache.poi:*"
@@ -44,12 +38,6 @@ updates:
         versions: [">=5"]
       - dependency-name: huggingface*hub
         versions: [">=3"]
-      - dependency-name: numpy
-        versions: [">=2.5"]
-      - dependency-name: scipy
-        versions: [">=1.18"]
-      - dependency-name: scikit-learn
-        versions: [">=1.10"]
 
   - package-ecosystem: github-actions
     directory: /

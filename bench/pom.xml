@@ -14,7 +14,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <forkCount>2</forkCount>
-    <opennlp.version>2.5.13</opennlp.version>
+    <opennlp.version>2.5.14</opennlp.version>
     <notices.phase>prepare-package</notices.phase>
     <!-- Adds the licences of ICU4J and JMH. -->
     <notices.allowed>0BSD|Apache-2.0|BSD-2-Clause|BSD-3-Clause|MIT|Unicode-3.0|GPL-2.0-only WITH Classpath-exception-2.0</notices.allowed>
@@ -105,7 +105,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- As an ordinary dependency newer JDKs skip it silently and the benchmark list is empty. -->
+            <!-- As an ordinary dependency javac skips it silently and the benchmark list is empty. -->
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
@@ -117,6 +117,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- The benchmarks wait for unfinished class caches, which other programs may leave in the user's folder. -->
+            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+          </environmentVariables>
+        </configuration>
         <executions>
           <execution>
             <!-- Runs cli's test of the licence notices on this module's jars. -->

@@ -28,7 +28,7 @@
       <!-- Only its JNI binding is used. The excluded ai.djl:api has the code for telemetry and downloads. -->
       <groupId>ai.djl.huggingface</groupId>
       <artifactId>tokenizers</artifactId>
-      <version>0.40.0</version>
+      <version>0.42.0</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

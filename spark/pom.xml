@@ -114,7 +114,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commonmark|commonmark-ext-gfm-tables|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api|rtfparserkit|jwarc)$</includedArtifacts>
+              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commonmark|commonmark-ext-gfm-tables|commons-csv|dec|aircompressor-v3|xz|apache-mime4j-core|aalto-xml|stax2-api|rtfparserkit|jwarc)$</includedArtifacts>
               <overrideUrl combine.self="override"/>
             </configuration>
           </execution>
@@ -127,7 +127,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includeArtifactIds>picocli,jsoup,commonmark,commonmark-ext-gfm-tables,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api,rtfparserkit,jwarc</includeArtifactIds>
+              <includeArtifactIds>picocli,jsoup,commonmark,commonmark-ext-gfm-tables,commons-csv,dec,aircompressor-v3,xz,apache-mime4j-core,aalto-xml,stax2-api,rtfparserkit,jwarc</includeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -167,7 +167,7 @@
                   <include>org.commonmark:*</include>
                   <include>org.apache.commons:commons-csv</include>
                   <include>org.brotli:dec</include>
-                  <include>io.airlift:aircompressor</include>
+                  <include>io.airlift:aircompressor-v3</include>
                   <include>org.tukaani:xz</include>
                   <include>org.apache.james:apache-mime4j-core</include>
                   <include>com.fasterxml:aalto-xml</include>
@@ -210,12 +210,10 @@
   </build>
   <profiles>
     <profile>
-      <!-- The oldest supported Spark, with the Scala and Jackson that it was built with. See .ci/release. -->
-      <id>spark40</id>
+      <!-- The first Spark that runs on Java 25. It has the same Scala and Jackson. See .ci/release. -->
+      <id>spark42</id>
       <properties>
-        <spark.version>4.0.1</spark.version>
-        <scala.version>2.13.16</scala.version>
-        <jackson.version>2.18.2</jackson.version>
+        <spark.version>4.2.0</spark.version>
       </properties>
     </profile>
   </profiles>

@@ -14,7 +14,7 @@ concurrency:
 
 jobs:
   checks:
-    name: All checks on JDK 17
+    name: All checks
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -25,15 +25,15 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: .ci/run
 
   quick-start:
-    name: Quick start on JDK 25
+    name: Quick start
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

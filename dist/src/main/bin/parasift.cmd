@@ -1,5 +1,5 @@
 @echo off
-rem Runs Parasift from a distribution. Requires Java 17 or newer, in JAVA_HOME or on the path.
+rem Runs Parasift from a distribution. Requires Java 25 or newer, in JAVA_HOME or on the path.
 setlocal
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"

@@ -22,16 +22,25 @@ fail() {
 
 # find_java KIND: sets $java; KIND (Java or JDK) is used in error messages.
 find_java() {
+    required="$1 25 or newer"
     if [ -n "${JAVA_HOME:-}" ]; then
         java=$JAVA_HOME/bin/java
-        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, which has no bin/java; set it to $1 17 or newer"
+        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, which has no bin/java; set it to $required"
     else
-        java=$(command -v java) || fail "no Java found; install $1 17 or newer, or set JAVA_HOME"
+        java=$(command -v java) || fail "no Java found; install $required, or set JAVA_HOME"
     fi
 }
 
+# check_version: fails if $java is too old. It starts a JVM, so it is called only before a build or after a failure.
+check_version() {
+    version=$("$java" -XshowSettings:properties -version 2>&1 |
+        sed -n 's/^ *java\.specification\.version = \(1\.\)\{0,1\}\([0-9][0-9]*\)$/\2/p')
+    # A Java that does not start, for example because of the user's options, reports the cause itself.
+    [ -z "$version" ] || [ "$version" -ge 25 ] || fail "$java is Java $version; $required is required (set JAVA_HOME)"
+}
+
 # choose_options CLASS_PATH PROPERTY ARGS...: sets $options to the JVM options for the program's arguments, one per line.
-# JvmOptions chooses them and describes the properties. If it cannot run, the program reports the cause.
+# JvmOptions chooses them and describes the properties. If it fails on a supported Java, the program reports the cause.
 choose_options() {
     options=$(
         export PARASIFT_USER_OPTIONS="$user_options"
@@ -43,7 +52,7 @@ choose_options() {
         # The boot class loader opens a large jar 18 ms faster.
         exec "$java" -Xlog:disable -XX:-UsePerfData -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$property" \
             "-Xbootclasspath/a:${class_path%%:*}" -cp "$class_path" org.parasift.cli.launch.JvmOptions "$@" 2>/dev/null
-    ) || options=
+    ) || { options=; check_version; }
 }
 
 # The choice takes 50 ms, half as long as the shortest commands. It is therefore remembered for command lines of the same shape.

@@ -173,7 +173,7 @@ final class BenchCommand extends BaseCommand {
         return file.getFileName() + ", " + Sizes.of(BenchText.utf8Bytes(paragraphs));
     }
 
-    /** Names the report, for example {@code tokenizers-scripts-jdk17}. Repeating a run overwrites its report. */
+    /** Names the report, for example {@code tokenizers-scripts-jdk25}. Repeating a run overwrites its report. */
     private String stem() {
         String what = names.isEmpty() ? "all" : String.join("-", names);
         if (text != null) {

@@ -31,7 +31,7 @@ final class TribuoCommands {
     private TribuoCommands() {}
 
     /** The options that training and prediction must share. */
-    private abstract static class Pipeline implements Callable<Integer> {
+    abstract static class Pipeline implements Callable<Integer> {
         @Option(names = "--words-alone", description = "Use unigrams only.")
         private boolean wordsAlone;
 

@@ -60,7 +60,7 @@ final class Communique {
                 }
             }
             paragraphs.add(String.join(" ", sentences));
-            written += paragraphs.get(paragraphs.size() - 1).length();
+            written += paragraphs.getLast().length();
         }
         return paragraphs;
     }

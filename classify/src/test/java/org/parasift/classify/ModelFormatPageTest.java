@@ -48,7 +48,7 @@ class ModelFormatPageTest {
             } else if (!EXAMPLES.isEmpty() && line.startsWith("| ")) {
                 List<String> cells =
                         Arrays.stream(line.split("\\|", -1)).map(String::strip).toList();
-                EXAMPLES.get(EXAMPLES.size() - 1).add(cells.subList(1, cells.size() - 1));
+                EXAMPLES.getLast().add(cells.subList(1, cells.size() - 1));
             }
         }
         assertThat(EXAMPLES).hasSize(6);

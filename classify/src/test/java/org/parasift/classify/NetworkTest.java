@@ -153,7 +153,7 @@ class NetworkTest {
                 },
                 Network.Offsets.NONE);
         List<Reason> reasons = explain(model, ARTICLE).get(1).reasons();
-        Reason last = reasons.get(reasons.size() - 1);
+        Reason last = reasons.getLast();
         assertThat(reasons).map(Reason::feature).contains("word:ceasefire", "word:foreign ministry", "shape:overall");
         assertThat(last.feature()).isEqualTo("context:other-lines");
         assertThat(last.contribution()).isCloseTo(0, within(1e-4));

@@ -69,7 +69,7 @@ class ParagraphClassifierTest {
         Explanation before = plain.explain(ARTICLE, 2);
         Explanation after = smoothed.explain(ARTICLE, 2);
         assertThat(before.reasons()).extracting(Reason::feature).doesNotContain("run");
-        assertThat(after.reasons().get(after.reasons().size() - 1).feature()).isEqualTo("run");
+        assertThat(after.reasons().getLast().feature()).isEqualTo("run");
         assertThat(after.score()).isGreaterThan(before.score());
     }
 

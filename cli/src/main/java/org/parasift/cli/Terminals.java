@@ -34,15 +34,9 @@ final class Terminals {
         }
     }
 
-    /** Java 22 to 24 also have a console if the streams are redirected, and add a method that tells the difference. */
-    @SuppressWarnings("SystemConsoleNull") // it can be null in Java 17
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console if the streams are redirected
     private static boolean hasConsole() {
         Console console = System.console();
-        try {
-            return console != null
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -177,14 +177,6 @@ class ArchitectureTest {
             .callMethodWhere(target(owner(type(Math.class)))
                     .and(target(nameMatching("exp|expm1|log|log1p|log10|pow|tanh|sinh|cosh|sin|cos|tan|cbrt|hypot"))));
 
-    /** On Spark, the readers use the cluster's Jackson, which is 2.18 in Spark 4.0. */
-    @ArchTest
-    static final ArchRule readersAvoidJackson219 = noClasses()
-            .that()
-            .resideInAnyPackage(IO)
-            .should()
-            .callMethodWhere(target(nameMatching("valueStream|propertyStream|forEachEntry|asOptional")));
-
     /** {@code TrainLayersTest} narrows this to the packages that fit models. */
     @ArchTest
     static final ArchRule trainersLiveInTrainOnly = noClasses()

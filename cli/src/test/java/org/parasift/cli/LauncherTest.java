@@ -28,8 +28,8 @@ class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
             case "$*" in
-                *-XshowSettings*) echo "    java.specification.version = ${FAKE_VERSION:-17}" >&2; exit 0 ;;
-                --list-modules) echo "${FAKE_MODULE:-jdk.compiler@17}"; exit 0 ;;
+                *-XshowSettings*) echo "    java.specification.version = ${FAKE_VERSION:-25}" >&2; exit 0 ;;
+                --list-modules) echo "${FAKE_MODULE:-jdk.compiler@25}"; exit 0 ;;
                 *JvmOptions*)
                     echo "$* / $PARASIFT_USER_OPTIONS / ${JAVA_TOOL_OPTIONS:-unset}" >"$0.asked"
                     [ ! -f "$0.jsa" ] || echo "-XX:SharedArchiveFile=$0.jsa"
@@ -179,7 +179,7 @@ class LauncherTest {
 
     @Test
     void theChoiceIsRememberedForSmallFilesWhileNothingElseChanges() throws Exception {
-        Path release = Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=17\n");
+        Path release = Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=25\n");
         Files.writeString(folder.resolve("a.txt"), "small");
         Files.writeString(folder.resolve("b.txt"), "small too");
         Files.write(folder.resolve("large.txt"), new byte[300_000]);
@@ -301,16 +301,24 @@ class LauncherTest {
 
     @Test
     void saysWhichJdkItNeeds() throws Exception {
-        assertThat(launch(Map.of("FAKE_VERSION", "11"), "train").err()).contains("is Java 11; JDK 17 or newer");
-        assertThat(launch(Map.of("FAKE_VERSION", "1.8"), "train").err()).contains("is Java 1; JDK 17 or newer");
-        assertThat(launch(Map.of("FAKE_MODULE", "java.base@17"), "train").err()).contains("not a JRE");
+        assertThat(launch(Map.of("FAKE_VERSION", "21"), "train").err()).contains("is Java 21; JDK 25 or newer");
+        assertThat(launch(Map.of("FAKE_VERSION", "1.8"), "train").err()).contains("is Java 8; JDK 25 or newer");
+        assertThat(launch(Map.of("FAKE_MODULE", "java.base@25"), "train").err()).contains("not a JRE");
         assertThat(launch(Map.of("JAVA_HOME", "/none"), "train").err()).contains("JAVA_HOME is /none");
         assertThat(launch(
                                 Map.of("JAVA_HOME", "", "PATH", Files.createDirectories(folder.resolve("empty")) + ""),
                                 "train")
                         .code())
                 .isNotZero();
-        assertThat(launch(Map.of("FAKE_VERSION", "25"), "train").code()).isZero();
+        assertThat(launch(Map.of("FAKE_VERSION", "26"), "train").code()).isZero();
+    }
+
+    @Test
+    void anOldJavaIsReportedAlsoIfTheProgramIsBuilt() throws Exception {
+        assertThat(launch(Map.of(), "train").code()).isZero();
+        var old = launch(Map.of("FAKE_VERSION", "17", "FAKE_CHOICE_CODE", "1"), "train");
+        assertThat(old.code()).isEqualTo(1);
+        assertThat(old.err()).contains("is Java 17; JDK 25 or newer is required");
     }
 
     @Test

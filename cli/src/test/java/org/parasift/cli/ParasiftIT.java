@@ -116,7 +116,7 @@ class ParasiftIT {
         assertThat(written).endsWith("\n");
         List<String> lines = written.lines().toList();
         assertThat(lines.size()).isBetween(3, 400_000);
-        assertThat(lines.get(lines.size() - 1)).matches("\\d+,[01],\\d+,\\d+,[a-z-]+,[01]\\.\\d{6},[A-Z]+,.*");
+        assertThat(lines.getLast()).matches("\\d+,[01],\\d+,\\d+,[a-z-]+,[01]\\.\\d{6},[A-Z]+,.*");
     }
 
     /** What Ctrl-C sends; or, as what a build in the background starts ignores that, what ends a process in the same way. */

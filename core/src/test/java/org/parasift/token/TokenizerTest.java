@@ -145,7 +145,7 @@ class TokenizerTest {
         Locale before = Locale.getDefault();
         List<Token> expected = Tokenizer.standard().tokenize("TITLE İstanbul ısı");
         try {
-            Locale.setDefault(new Locale("tr", "TR"));
+            Locale.setDefault(Locale.of("tr", "TR"));
             assertThat(Tokenizer.standard().tokenize("TITLE İstanbul ısı")).isEqualTo(expected);
         } finally {
             Locale.setDefault(before);

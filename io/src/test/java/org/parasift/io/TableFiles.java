@@ -123,7 +123,7 @@ final class TableFiles {
             if (path.size() > 1) {
                 schema.add(required(path.get(0)).setNum_children(1));
             }
-            schema.add(required(path.get(path.size() - 1)).setType(Type.BYTE_ARRAY));
+            schema.add(required(path.getLast()).setType(Type.BYTE_ARRAY));
             ByteArrayOutputStream page = new ByteArrayOutputStream();
             for (List<String> row : table.subList(1, table.size())) {
                 byte[] value = row.get(chunks.size()).getBytes(UTF_8);

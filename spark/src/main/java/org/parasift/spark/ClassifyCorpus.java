@@ -241,7 +241,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     private int run(SparkSession spark, Model read, MarkupChoice pages) throws IOException {
         Configuration configuration = spark.sparkContext().hadoopConfiguration();
-        String out = names.get(names.size() - 1);
+        String out = names.getLast();
         CorpusOutput output = CorpusOutput.open(out, configuration, resume);
         CorpusOutput skipped = skipOffTopic ? output.rejects(rejects, configuration, resume) : null;
         Rescue rescue = rescueOptions.read();

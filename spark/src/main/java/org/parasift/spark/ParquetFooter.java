@@ -22,6 +22,7 @@ import org.apache.parquet.hadoop.metadata.FileMetaData;
 import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
 import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.UnknownLogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
@@ -88,8 +89,7 @@ record ParquetFooter(
     }
 
     private static long values(ColumnChunkMetaData column, Type type) {
-        // Compared by name, because the Parquet of Spark 4.0 has no class for this annotation.
-        if (String.valueOf(type.getLogicalTypeAnnotation()).equals("UNKNOWN")) {
+        if (type.getLogicalTypeAnnotation() instanceof UnknownLogicalTypeAnnotation) {
             return 0; // as Python writes a column without any value
         }
         Statistics<?> statistics = column.getStatistics();

@@ -32,7 +32,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     /** Returns the slice size for a corpus. It does not depend on the cluster, so neither does the output. */
     static long size(List<CorpusFile> files) {
         long all = files.stream().mapToLong(CorpusFile::length).sum();
-        return Math.max(SMALLEST, Math.min(LARGEST, all / MIN_SLICES));
+        return Math.clamp(all / MIN_SLICES, SMALLEST, LARGEST);
     }
 
     /**

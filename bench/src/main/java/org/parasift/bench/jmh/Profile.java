@@ -126,7 +126,7 @@ public record Profile(int forks, int warmups, int iterations, int millis, int by
 
     private static String[] jvmArgs(Map<String, String> properties) {
         List<String> arguments = new ArrayList<>(JVM_ARGS);
-        arguments.add("-Dsun.misc.unsafe.memory.access=allow"); // JMH uses Unsafe
+        arguments.add("--sun-misc-unsafe-memory-access=allow"); // JMH uses Unsafe
         properties.forEach((name, value) -> {
             if (!value.isEmpty()) {
                 arguments.add("-D" + name + "=" + value);

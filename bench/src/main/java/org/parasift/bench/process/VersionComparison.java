@@ -54,14 +54,14 @@ public final class VersionComparison implements AutoCloseable {
      * @return a description of the input
      */
     public String addArticles(Path articles, List<Integer> sizes) throws IOException, InterruptedException {
-        int largest = sizes.get(sizes.size() - 1);
+        int largest = sizes.getLast();
         JsonLines records = JsonLines.read(articles, "text", largest);
         List<Path> files = new ArrayList<>();
         for (int size : sizes) {
             files.add(records.write(folder.resolve("articles-" + size + ".jsonl"), size));
         }
         records.write(folder.resolve("article.jsonl"), 1);
-        requireSpace(2 * Files.size(files.get(files.size() - 1))); // for the output
+        requireSpace(2 * Files.size(files.getLast())); // for the output
 
         addSizes("Shell", "from the shell", files, this::fromShell);
         String input = articles.getFileName() + ", decompressed"

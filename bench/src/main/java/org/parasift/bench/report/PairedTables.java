@@ -26,7 +26,7 @@ final class PairedTables {
     static String finding(List<PairedResult> results) {
         List<PairedResult> setting = bySetting(results).iterator().next();
         PairedResult first = setting.get(0);
-        List<String> times = Stream.of(first, setting.get(setting.size() - 1))
+        List<String> times = Stream.of(first, setting.getLast())
                 .map(result ->
                         result.input() + " in " + Numbers.plain(result.ours().seconds()) + " s")
                 .distinct()

@@ -116,7 +116,7 @@ public final class SpeedPage {
             String[] parts = run.title().split(", ", 2);
             input = " on " + (parts.length > 1 ? parts[1].replace("-train.csv", "") : "generated text");
         } else if (name.equals("Tokenizers") && (first.size() > 1 || run.input().contains("generat"))) {
-            input = " on " + variant(first.get(first.size() - 1).get(0));
+            input = " on " + variant(first.getLast().get(0));
         }
         return TITLES.getOrDefault(name, "Speed of " + run.title()) + input + " ("
                 + run.jdk().replaceFirst(".* VM (\\d+).*", "JDK $1") + ")";

@@ -126,7 +126,7 @@ public final class WebPages {
         }
         List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsExamples.WEB_PAGE + id, whole, site));
         rows.addAll(SyntheticParagraph.rows(NewsExamples.WEB_PAGE + id + EXTRACT, extract, site));
-        return rows;
+        return List.copyOf(rows);
     }
 
     private static List<String> words(String text) {

@@ -64,7 +64,7 @@ record MovedNoticeSet(ParagraphSet source) implements DevelopmentSet {
                 copies.add(copy.rows(row.article().id() + " " + row.paragraph(), ""));
             }
         }
-        return copies;
+        return List.copyOf(copies);
     }
 
     private static boolean isNotice(Example row) {

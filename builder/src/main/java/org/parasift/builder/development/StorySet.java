@@ -81,7 +81,7 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
             Metric kept = texts.storyKept("words kept", seed);
             results.add(texts.result(title + layout.suffix, file, unit, overlap, List.of(kept), seed));
         }
-        return results;
+        return List.copyOf(results);
     }
 
     private List<Story> read(Path path, Map<String, String> hashes) throws IOException {

@@ -169,7 +169,7 @@ public final class PageBlocks implements NodeFilter {
     }
 
     private StringBuilder last() {
-        return pieces.get(pieces.size() - 1);
+        return pieces.getLast();
     }
 
     private void endBlock() {

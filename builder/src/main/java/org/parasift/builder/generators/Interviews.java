@@ -33,7 +33,7 @@ final class Interviews {
     private static void addUnansweredPrompt(Draft draft) {
         Draws draws = draft.draws;
         draft.shorten(draws.between(5, 12));
-        String last = draft.lines.remove(draft.lines.size() - 1).text();
+        String last = draft.lines.removeLast().text();
         String list = draws.pick(List.of("prompts", "more-prompts", "more-prompts", "reader-questions"));
         draft.lines.add(SyntheticParagraph.spam(draws.phrase(list), Kinds.PROMO));
         draft.addStory(Draft.firstSentence(last));

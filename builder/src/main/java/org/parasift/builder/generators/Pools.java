@@ -149,7 +149,7 @@ final class Pools {
     private boolean isOwnProse(String line, Story story) {
         return story.isProse(line)
                 && occurrences.getOrDefault(line, 0) < RECURRING
-                && !line.equals(story.lines().get(story.lines().size() - 1));
+                && !line.equals(story.lines().getLast());
     }
 
     private static Stream<Line> pointer(Line line) {

@@ -136,7 +136,7 @@ final class Prompts {
         if (isMarked) {
             List<String> marks = pick(QUOTATION_MARKS);
             post.set(0, marks.get(0) + post.get(0));
-            post.set(post.size() - 1, post.get(post.size() - 1) + marks.get(1));
+            post.set(post.size() - 1, post.getLast() + marks.get(1));
             if (random.nextInt(3) == 0) {
                 String line = Phrases.draw("people", random) + " said: " + String.join(" ", post);
                 post.clear();

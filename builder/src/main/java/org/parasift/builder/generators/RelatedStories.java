@@ -25,7 +25,7 @@ final class RelatedStories {
             Story story = stories.get(i);
             for (String key :
                     keys(story.language(), story.title() + " " + story.lines().get(0))) {
-                byWord.computeIfAbsent(key, unused -> new ArrayList<>()).add(i);
+                byWord.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
             }
         }
         byWord.values().removeIf(articles -> articles.size() > MAX_ARTICLES_PER_WORD);

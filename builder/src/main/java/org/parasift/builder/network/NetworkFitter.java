@@ -197,6 +197,6 @@ final class NetworkFitter {
     }
 
     private static float error(float logOdds, float target) {
-        return (float) Logistic.of(Math.max(-20, Math.min(20, logOdds))) - target;
+        return (float) Logistic.of(Math.clamp(logOdds, -20, 20)) - target;
     }
 }

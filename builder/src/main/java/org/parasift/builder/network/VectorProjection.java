@@ -100,7 +100,7 @@ final class VectorProjection {
         List<Integer> rows = new ArrayList<>();
         for (int row : KeyTable.order(keys)) {
             // Of two subwords whose shortened keys collide, the earlier one is more frequent.
-            if (rows.isEmpty() || keys[rows.get(rows.size() - 1)] != keys[row]) {
+            if (rows.isEmpty() || keys[rows.getLast()] != keys[row]) {
                 rows.add(row);
             }
         }

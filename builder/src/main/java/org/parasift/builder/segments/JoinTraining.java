@@ -24,7 +24,7 @@ final class JoinTraining {
     void add(Scrape scrape, GapModel gaps, SplittableRandom random) {
         Article article = scrape.article();
         // The layout is built only to obtain the lines in the form that a joiner gets.
-        Layout unused = new Layout(article, lines -> {
+        Layout _ = new Layout(article, lines -> {
             addBreaks(scrape, article, lines, gaps, random);
             return new boolean[lines.size()];
         });

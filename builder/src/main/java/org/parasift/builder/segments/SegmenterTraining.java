@@ -74,7 +74,7 @@ public final class SegmenterTraining {
     public SegmentModel fit() {
         List<Gaps> gaps = fitGaps();
         Trees none = Trees.builder(SegmentTreeColumns.NAMES, new double[1]).build();
-        return SegmentModel.of(gaps.get(gaps.size() - 1).scores(), fitJoins(gaps), none, limits());
+        return SegmentModel.of(gaps.getLast().scores(), fitJoins(gaps), none, limits());
     }
 
     private List<Gaps> fitGaps() {

@@ -61,7 +61,7 @@ final class Insertions {
                 || random.nextDouble() < settings.number("unrelated.article.other-topic-fraction")) {
             variants.add(withInsertions(article.with(story)));
         }
-        return variants;
+        return List.copyOf(variants);
     }
 
     /** A story on an unknown topic gets only advertisements, because soft news could be on its own topic. */

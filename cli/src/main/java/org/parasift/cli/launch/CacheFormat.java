@@ -10,10 +10,10 @@ import java.util.zip.CRC32;
 
 /** The two forms in which Java stores loaded classes. */
 enum CacheFormat {
-    /** A class data sharing archive. */
+    /** A class data sharing archive, which the Spark job uses. */
     ARCHIVE(".jsa"),
 
-    /** An AOT cache of Java 25 and later, which also holds linked classes and method profiles. */
+    /** An AOT cache, which also holds linked classes and method profiles. */
     AOT(".aot");
 
     /**
@@ -22,12 +22,6 @@ enum CacheFormat {
      */
     private static final List<String> PORTABLE_AOT =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
-
-    /**
-     * Java 17 never compiles a method that was waiting for the compiler when the archive was written (JDK-8306460). These options
-     * leave none waiting.
-     */
-    private static final List<String> EMPTY_COMPILE_QUEUE = List.of("-Xbatch", "-XX:TieredStopAtLevel=1");
 
     private final String suffix;
 
@@ -46,14 +40,17 @@ enum CacheFormat {
         }
         List<String> options = new ArrayList<>(PORTABLE_AOT);
         options.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off:stderr"));
-        return options;
+        return List.copyOf(options);
     }
 
     /** Returns the options with which a JVM writes the file as it exits. */
     List<String> writing(File cache) {
-        List<String> options = new ArrayList<>(this == ARCHIVE ? EMPTY_COMPILE_QUEUE : PORTABLE_AOT);
-        options.add((this == ARCHIVE ? "-XX:ArchiveClassesAtExit=" : "-XX:AOTCacheOutput=") + cache);
-        return options;
+        if (this == ARCHIVE) {
+            return List.of("-XX:ArchiveClassesAtExit=" + cache);
+        }
+        List<String> options = new ArrayList<>(PORTABLE_AOT);
+        options.add("-XX:AOTCacheOutput=" + cache);
+        return List.copyOf(options);
     }
 
     /**

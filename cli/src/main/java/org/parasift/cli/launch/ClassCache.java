@@ -25,8 +25,6 @@ final class ClassCache {
         NONE
     }
 
-    private static final int FIRST_AOT_VERSION = 25;
-
     private final CacheFormat format;
     private final List<String> sampleRun;
     private final String classPath;
@@ -41,9 +39,8 @@ final class ClassCache {
     }
 
     static ClassCache ofProgram() {
-        boolean hasAot = Integer.getInteger("java.specification.version") >= FIRST_AOT_VERSION;
         return new ClassCache(
-                hasAot ? CacheFormat.AOT : CacheFormat.ARCHIVE,
+                CacheFormat.AOT,
                 System.getProperty("java.class.path"),
                 List.of("-XX:+UseSerialGC", "org.parasift.cli.CommonRuns"));
     }

@@ -24,9 +24,8 @@ final class JvmOptions {
             "-Xlog:all=off:stdout",
             "-Xlog:all=warning:stderr",
             "-XX:+DisplayVMOutputToStderr",
-            // Some libraries use sun.misc.Unsafe, which JDK 24 and later warn about. JDK 17 ignores this property, but
-            // would reject the equivalent option.
-            "-Dsun.misc.unsafe.memory.access=allow");
+            // Some libraries use sun.misc.Unsafe, which Java warns about.
+            "--sun-misc-unsafe-memory-access=allow");
 
     private JvmOptions() {}
 

@@ -102,7 +102,7 @@ public final class Console {
 
     /** Returns the maximum length of a help line. */
     public int helpWidth() {
-        return terminal.out() ? Math.max(60, Math.min(HELP, terminal.columns())) : HELP;
+        return terminal.out() ? Math.clamp(terminal.columns(), 60, HELP) : HELP;
     }
 
     /** Returns whether messages go to a terminal. */

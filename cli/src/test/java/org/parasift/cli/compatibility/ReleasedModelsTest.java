@@ -100,7 +100,7 @@ class ReleasedModelsTest {
                 .anyTopic()
                 .withMarkup(markup)
                 .classify(page);
-        assertThat(predictions.get(predictions.size() - 1).probability("spam")).isCloseTo(0.620440, within(1e-6));
+        assertThat(predictions.getLast().probability("spam")).isCloseTo(0.620440, within(1e-6));
     }
 
     /** Returns one line per input and paragraph. */

@@ -17,9 +17,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.cli.launch.ClassCache.Mode;
 
-/** Real caches, of a jar that holds only {@link Sample}. */
+/** Real caches, of a jar that holds only {@link Sample} and the writer. Java rejects a cache if the class path has a folder. */
 @Tag("slow")
 @Tag("ci")
 class ClassCacheTest {
@@ -35,25 +38,34 @@ class ClassCacheTest {
     private Path jar;
 
     @BeforeEach
-    void writeJar() throws IOException {
+    void writeJar() throws Exception {
+        List<Class<?>> types =
+                new ArrayList<>(List.of(Sample.class, CacheWriter.class, CacheFormat.class, FileReplacement.class));
+        types.addAll(List.of(Class.forName(FileReplacement.class.getPackageName() + ".FileAccess")
+                .getNestMembers()));
         jar = folder.resolve("program.jar");
-        String entry = Sample.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                InputStream in = Sample.class.getResourceAsStream("/" + entry)) {
-            out.putNextEntry(new JarEntry(entry));
-            in.transferTo(out);
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            for (Class<?> type : types) {
+                String entry = type.getName().replace('.', '/') + ".class";
+                try (InputStream in = type.getResourceAsStream("/" + entry)) {
+                    out.putNextEntry(new JarEntry(entry));
+                    in.transferTo(out);
+                }
+            }
         }
     }
 
-    @Test
-    void theFirstRunWritesACacheInTheBackgroundThatJavaAccepts() throws Exception {
-        assertThat(options(Mode.BY_JAR)).isEmpty();
+    @ParameterizedTest
+    @EnumSource
+    void theFirstRunWritesACacheInTheBackgroundThatJavaAccepts(CacheFormat format) throws Exception {
+        ClassCache cache = new ClassCache(format, classPath(), List.of(Sample.class.getName()));
+        assertThat(cache.options(Mode.BY_JAR)).isEmpty();
         while (files().stream().anyMatch(file -> file.toString().endsWith(".new"))) {
             Thread.sleep(50);
         }
         List<String> command = new ArrayList<>(List.of(CacheWriter.java()));
-        command.addAll(options(Mode.BY_JAR));
-        command.addAll(List.of("-Xshare:on", "-Xlog:class+load", "-cp", classPath(), Sample.class.getName()));
+        command.addAll(cache.options(Mode.BY_JAR));
+        command.addAll(List.of("-Xlog:class+load", "-cp", classPath(), Sample.class.getName()));
         assertThat(new ProcessBuilder(command).start().inputReader().lines())
                 .anyMatch(line -> line.contains("$Sample source: shared objects file"));
     }
@@ -101,10 +113,8 @@ class ClassCacheTest {
     }
 
     @Test
-    void aCacheIsWrittenWithoutQueuedMethodsOrMachineCode() {
+    void aCacheIsWrittenWithoutMachineCode() {
         File cache = new File("cache");
-        assertThat(CacheFormat.ARCHIVE.writing(cache)).contains("-Xbatch");
-        assertThat(CacheFormat.ARCHIVE.loading(cache)).doesNotContain("-Xbatch");
         assertThat(CacheFormat.AOT.writing(cache)).contains("-XX:-AOTAdapterCaching");
         assertThat(CacheFormat.AOT.loading(cache))
                 .contains("-XX:-AOTAdapterCaching")
@@ -116,7 +126,7 @@ class ClassCacheTest {
     }
 
     private String classPath() {
-        return jar + File.pathSeparator + System.getProperty("java.class.path");
+        return jar.toString();
     }
 
     private List<Path> files() throws IOException {

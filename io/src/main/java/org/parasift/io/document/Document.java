@@ -10,10 +10,9 @@ import org.parasift.text.Article;
  * One input record: an article, or the reason why it could not be read. Immutable and thread-safe.
  *
  * <pre>{@code
- * if (document instanceof Document.Text text) {
- *     System.out.println(text.title() + ": " + text.clean(cleaner).text());
- * } else if (document instanceof Document.Failed failed) {
- *     System.err.println(failed.reason());
+ * switch (document) {
+ *     case Document.Text text -> System.out.println(text.title() + ": " + text.clean(cleaner).text());
+ *     case Document.Failed failed -> System.err.println(failed.reason());
  * }
  * }</pre>
  */

@@ -313,9 +313,7 @@ public final class CorpusReader {
         }
         if (rows.size() < paragraphs) {
             throw new MalformedDataException(
-                    rows.get(rows.size() - 1).line(),
-                    rows.size() + " rows for article " + id,
-                    paragraphs + ", one per paragraph");
+                    rows.getLast().line(), rows.size() + " rows for article " + id, paragraphs + ", one per paragraph");
         }
         return rows.stream().map(row -> example(row, article)).toList();
     }

@@ -169,7 +169,7 @@ public sealed interface TrainerSpec {
         for (String value : text.substring(begin, end).split("\\|", -1)) {
             all.addAll(parseAll(text.substring(0, begin) + value + text.substring(end)));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static void require(boolean holds, String setting, Object value, String expected) {

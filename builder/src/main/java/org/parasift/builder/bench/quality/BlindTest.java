@@ -26,7 +26,7 @@ public final class BlindTest {
         List<SpamScores> own = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
             own.add(SpamScores.of(CleanedLine.removals(cleaner.anyTopic(), data.test()), SEED));
-            rows.add(row(name, own.get(own.size() - 1)));
+            rows.add(row(name, own.getLast()));
         });
         List<Example> counted = data.test().stream().filter(Example::isCounted).toList();
         SpamScores.ofRules(counted, SEED).forEach((rule, scores) -> rows.add(row(rule, scores)));

@@ -156,7 +156,7 @@ public final class ExportedText {
             if (kind.verdict.apply(result).paragraph().index() == byLine.size()) {
                 byLine.add(new ArrayList<>());
             }
-            byLine.get(byLine.size() - 1).add(result);
+            byLine.getLast().add(result);
         }
         List<T> merged = new ArrayList<>();
         for (Paragraph line : whole.paragraphs()) {
@@ -211,7 +211,7 @@ public final class ExportedText {
             moved.add(kind.withVerdict.apply(
                     segment, at(part(line, range.start() + shift, range.end() + shift), verdict)));
         }
-        return moved;
+        return List.copyOf(moved);
     }
 
     private static Paragraph part(Paragraph line, int start, int end) {

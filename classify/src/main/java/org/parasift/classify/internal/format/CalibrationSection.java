@@ -15,22 +15,25 @@ public final class CalibrationSection {
     private CalibrationSection() {}
 
     public static void write(Calibration calibration, ModelWriter to) throws IOException {
-        if (calibration instanceof Calibration.PerLabel perLabel) {
-            to.writeByte(PER_LABEL);
-            to.writeAll(perLabel.curves(), curve -> write(curve, to));
-        } else if (calibration instanceof Calibration.Platt platt) {
-            to.writeByte(PLATT);
-            to.writeDouble(platt.slope());
-            to.writeDouble(platt.intercept());
-        } else if (calibration instanceof Calibration.Isotonic isotonic) {
-            to.writeByte(ISOTONIC);
-            to.writeInt(isotonic.from().size());
-            for (int i = 0; i < isotonic.from().size(); i++) {
-                to.writeDouble(isotonic.from().get(i));
-                to.writeDouble(isotonic.to().get(i));
+        switch (calibration) {
+            case Calibration.PerLabel(var curves) -> {
+                to.writeByte(PER_LABEL);
+                to.writeAll(curves, curve -> write(curve, to));
             }
-        } else {
-            to.writeByte(NONE);
+            case Calibration.Platt(double slope, double intercept) -> {
+                to.writeByte(PLATT);
+                to.writeDouble(slope);
+                to.writeDouble(intercept);
+            }
+            case Calibration.Isotonic isotonic -> {
+                to.writeByte(ISOTONIC);
+                to.writeInt(isotonic.from().size());
+                for (int i = 0; i < isotonic.from().size(); i++) {
+                    to.writeDouble(isotonic.from().get(i));
+                    to.writeDouble(isotonic.to().get(i));
+                }
+            }
+            case Calibration.None _ -> to.writeByte(NONE);
         }
     }
 

@@ -105,7 +105,7 @@ public final class LongParagraphPass implements Pass {
                 return prediction;
             }
         }
-        return predictions.get(predictions.size() - 1);
+        return predictions.getLast();
     }
 
     private static List<String> split(String paragraph) {

@@ -33,7 +33,7 @@ final class PieceGroups {
             int seen = sourceLines[paragraph];
             sourceLines[paragraph] = seen == UNSEEN || seen == piece.line() ? piece.line() : SEVERAL;
             if (i > 0 && all.get(i - 1).line() == piece.line() && paragraphOf.applyAsInt(i - 1) == paragraph) {
-                pieces.add(pieces.remove(pieces.size() - 1).through(piece));
+                pieces.add(pieces.removeLast().through(piece));
             } else {
                 pieces.add(piece);
                 firstLines.add(i);

@@ -152,7 +152,7 @@ public final class SegmentAnalyzer implements SegmentFinder {
                     && row.prediction.spamProbability() < SUSPECTED;
             int start = piece.start();
             if (isStory && followsStory && start > line.start()) {
-                start = segments.remove(segments.size() - 1).range().start();
+                start = segments.removeLast().range().start();
             }
             followsStory = isStory;
             segments.add(ScoredSegment.of(line, start, pieces.get(end - 1).end(), isStory ? lineRow : row));

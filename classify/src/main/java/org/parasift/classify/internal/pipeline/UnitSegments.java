@@ -54,17 +54,16 @@ public record UnitSegments(UnitReader reader) implements SegmentFinder {
         for (int i = first; i < end; i++) {
             SourceRange range = layout.ranges().get(i);
             ScoredSegment part = ScoredSegment.of(line, range.start(), range.end(), table.ofRange(i));
-            ScoredSegment last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+            ScoredSegment last = parts.isEmpty() ? null : parts.getLast();
             if (last != null
                     && ((part.unit() == last.unit() && range.role() == Role.CONTENT)
                             || (isAttached(range, layout) && isStory(last.unit()) && isStory(part.unit())))) {
-                part = merged(line, parts.remove(parts.size() - 1), part);
+                part = merged(line, parts.removeLast(), part);
             }
             // A dependent range spans its whole line, and so can overlap several parts.
             while (!parts.isEmpty()
-                    && part.range().start()
-                            < parts.get(parts.size() - 1).range().end()) {
-                part = merged(line, parts.remove(parts.size() - 1), part);
+                    && part.range().start() < parts.getLast().range().end()) {
+                part = merged(line, parts.removeLast(), part);
             }
             parts.add(part);
         }

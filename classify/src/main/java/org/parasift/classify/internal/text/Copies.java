@@ -12,6 +12,7 @@ import java.util.Map;
  *
  * @param <T> a type that compares its characters in {@code equals}
  */
+@SuppressWarnings("UndefinedEquals") // T is required to define it
 public final class Copies<T extends CharSequence> {
     private static final int LENGTHS = 1024;
     private static final int NONE = -1;

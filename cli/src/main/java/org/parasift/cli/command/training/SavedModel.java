@@ -39,17 +39,21 @@ record SavedModel(Outcome.SingleLabel outcome, TrainingOutput files, Path from, 
             throws IOException {
         boolean resultOnStandardOutput = !toFile || reportOnStandardOutput;
         String next = toFile ? TrainingText.nextCommand(outcome, files.model(), reading) : "";
-        if (outcome instanceof Outcome.FineTuning compared) {
-            // On a terminal, the details would scroll the result off the screen.
-            boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
-            String summary = TrainingText.of(compared, files, from, toFile, isBrief);
-            String ending = outcome.corpus().standalone() ? "" : ownLabels(compared);
-            console.describe(Headline.withMethod(summary, outcome.reason()) + ending + next, resultOnStandardOutput);
-        } else if (outcome instanceof Outcome.FromScratch compared) {
-            String summary = TrainingText.details(compared, files, from, toFile)
-                    + encoder.summary(ModelImpl.of(outcome.model()).recipe());
-            new Headline(Headline.scores(outcome.evaluation()), outcome.warnings(), next)
-                    .print(console, Headline.withMethod(summary, outcome.reason()) + next, resultOnStandardOutput);
+        switch (outcome) {
+            case Outcome.FineTuning compared -> {
+                // On a terminal, the details would scroll the result off the screen.
+                boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
+                String summary = TrainingText.of(compared, files, from, toFile, isBrief);
+                String ending = outcome.corpus().standalone() ? "" : ownLabels(compared);
+                console.describe(
+                        Headline.withMethod(summary, outcome.reason()) + ending + next, resultOnStandardOutput);
+            }
+            case Outcome.FromScratch compared -> {
+                String summary = TrainingText.details(compared, files, from, toFile)
+                        + encoder.summary(ModelImpl.of(outcome.model()).recipe());
+                new Headline(Headline.scores(outcome.evaluation()), outcome.warnings(), next)
+                        .print(console, Headline.withMethod(summary, outcome.reason()) + next, resultOnStandardOutput);
+            }
         }
     }
 

@@ -276,21 +276,23 @@ public final class TrainCommand extends BaseCommand {
         }
         List<String> reading = columns.forFilesLike(from, !outcome.corpus().standalone());
         TrainingOutput files = outcome.save(to, console.readers());
-        if (outcome instanceof Outcome.MultiLabel run) {
-            multiLabel.print(console, run, files, encoder, reading, toFile);
-        } else if (outcome instanceof Outcome.Tribuo run) {
-            TribuoTraining.print(console, run, files, from);
-        } else if (outcome instanceof Outcome.CorrectedFilter run) {
-            String summary = TrainingText.of(run, files, from, toFile);
-            console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
-            if (report.isWanted()) {
-                console.complain(
-                        "no report was written, because only the topic filter was corrected; use clean --report");
+        switch (outcome) {
+            case Outcome.MultiLabel run -> multiLabel.print(console, run, files, encoder, reading, toFile);
+            case Outcome.Tribuo run -> TribuoTraining.print(console, run, files, from);
+            case Outcome.CorrectedFilter run -> {
+                String summary = TrainingText.of(run, files, from, toFile);
+                console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
+                if (report.isWanted()) {
+                    console.complain(
+                            "no report was written, because only the topic filter was corrected; use clean --report");
+                }
             }
-        } else if (outcome instanceof Outcome.SingleLabel run) {
-            finish(new SavedModel(run, files, from, toFile), reading, findings);
-            if (data == null && toFile) {
-                console.describe("try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
+            case Outcome.SingleLabel run -> {
+                finish(new SavedModel(run, files, from, toFile), reading, findings);
+                if (data == null && toFile) {
+                    console.describe(
+                            "try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
+                }
             }
         }
     }

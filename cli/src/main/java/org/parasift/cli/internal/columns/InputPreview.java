@@ -69,7 +69,7 @@ public final class InputPreview {
         } catch (InvalidInputException e) {
             return List.of(); // the run reports a folder without articles
         }
-        return files;
+        return List.copyOf(files);
     }
 
     private static Optional<OutputFormat> ofFile(String file, ReadSettings options) {

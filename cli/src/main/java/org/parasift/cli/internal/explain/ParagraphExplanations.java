@@ -1,5 +1,6 @@
 package org.parasift.cli.internal.explain;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +153,7 @@ public final class ParagraphExplanations {
         Map<Integer, String> explained = new HashMap<>();
         byParagraph.forEach(
                 (index, segments) -> explained.put(index, describe(document, classifier.model(), segments, reasons)));
-        return explained;
+        return Collections.unmodifiableMap(explained);
     }
 
     /** Returns why each segment is removed, followed by why its decision departs from the thresholds. */

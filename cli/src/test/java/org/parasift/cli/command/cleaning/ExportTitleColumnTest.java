@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -83,7 +84,7 @@ class ExportTitleColumnTest {
     @ValueSource(strings = {"UTF-16", "windows-1252"})
     void aLaterExportIsFoundInAnotherCharset(String charset) throws IOException {
         Path file =
-                Files.write(root.resolve("b.html"), Files.readString(FACTIVA).getBytes(charset));
+                Files.write(root.resolve("b.html"), Files.readString(FACTIVA).getBytes(Charset.forName(charset)));
         assertThat(out("classify", write("a.txt", STORY), file)).contains("," + TITLE + ",\n");
     }
 

@@ -252,7 +252,7 @@ public class OutputCombinationsTest {
                 records.add(fields(JSON.readTree(line)));
             }
         }
-        return records;
+        return List.copyOf(records);
     }
 
     private static Map<String, String> fields(JsonNode object) {

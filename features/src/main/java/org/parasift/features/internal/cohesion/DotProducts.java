@@ -81,7 +81,7 @@ public final class DotProducts {
         if (square <= 0 || otherSquare <= 0) {
             return 0;
         }
-        return (float) Math.max(-1, Math.min(1, product / Math.sqrt(square * otherSquare)));
+        return (float) Math.clamp(product / Math.sqrt(square * otherSquare), -1, 1);
     }
 
     static void add(float[] from, float[] into) {

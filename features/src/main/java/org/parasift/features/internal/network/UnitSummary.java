@@ -179,7 +179,7 @@ final class UnitSummary implements SubwordSink {
             }
             identity = symbols.shapes[i] == '.' ? identity : mix(identity, symbols.keys[i]);
         }
-        trigramCount = Math.max(0, Math.min(MAX_TRIGRAMS, symbols.size - 2));
+        trigramCount = Math.clamp(symbols.size - 2, 0, MAX_TRIGRAMS);
         for (int i = 0; i < trigramCount; i++) {
             trigrams[i] = mix(mix(mix(1, symbols.keys[i]), symbols.keys[i + 1]), symbols.keys[i + 2]);
         }

@@ -175,6 +175,7 @@ public final class AnalyzedPage {
     }
 
     /** Returns whether an extractor was the last to call {@link #readBy}. */
+    @SuppressWarnings("ReferenceEquality") // equal extractors may have different tables
     public boolean isReadBy(Object extractor) {
         return reader == extractor;
     }

@@ -50,7 +50,7 @@ final class ClauseSplitter {
         for (StringTokenizer tokens = new StringTokenizer(statement); tokens.hasMoreTokens(); ) {
             String word = tokens.nextToken();
             if (afterComma && Character.isDigit(word.charAt(0))) {
-                word = words.remove(words.size() - 1) + "," + word;
+                word = words.removeLast() + "," + word;
             }
             afterComma = word.length() > 1 && word.endsWith(",");
             words.add(afterComma ? word.substring(0, word.length() - 1) : word);

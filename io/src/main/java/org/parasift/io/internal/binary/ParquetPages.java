@@ -1,8 +1,8 @@
 package org.parasift.io.internal.binary;
 
-import io.airlift.compress.lz4.Lz4Decompressor;
-import io.airlift.compress.snappy.SnappyDecompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,9 +151,9 @@ final class ParquetPages implements PageReader {
                     case UNCOMPRESSED -> in.readNBytes(out, 0, out.length);
                     case GZIP -> new GZIPInputStream(in).readNBytes(out, 0, out.length);
                     case BROTLI -> new BrotliInputStream(in).readNBytes(out, 0, out.length);
-                    case SNAPPY -> new SnappyDecompressor().decompress(body, from, length, out, 0, out.length);
-                    case ZSTD -> new ZstdDecompressor().decompress(body, from, length, out, 0, out.length);
-                    case LZ4_RAW -> new Lz4Decompressor().decompress(body, from, length, out, 0, out.length);
+                    case SNAPPY -> new SnappyJavaDecompressor().decompress(body, from, length, out, 0, out.length);
+                    case ZSTD -> new ZstdJavaDecompressor().decompress(body, from, length, out, 0, out.length);
+                    case LZ4_RAW -> new Lz4JavaDecompressor().decompress(body, from, length, out, 0, out.length);
                     default ->
                         throw new IOException("Parquet compressed with " + column.getCodec()
                                 + " (expected Snappy, gzip, zstd, Brotli or LZ4_RAW)");

@@ -107,7 +107,7 @@ final class BinaryTableReader extends DataReader {
             HeaderSearch search = new HeaderSearch(options.fields());
             int best = 0;
             for (Row row = take(sheet); row != null; row = head.size() < HeaderSearch.ROWS ? take(sheet) : null) {
-                if (!head.isEmpty() && row.number() > head.get(head.size() - 1).number() + 1) {
+                if (!head.isEmpty() && row.number() > head.getLast().number() + 1) {
                     search.offer(List.of());
                 }
                 best = search.offer(TypedRows.cells(row)) ? head.size() : best;

@@ -17,7 +17,7 @@ import java.util.zip.Inflater;
  * - Given a member of 1,000 bytes followed by zero padding or by a damaged member, it throws without returning a byte.
  * - It holds a member's file name in memory without a limit. A name of 80 MB exhausted a heap of 128 MB.
  *
- * GZIPInputStream of JDK 17 ends without an error if the next member is damaged or has not arrived yet.
+ * The JDK's GZIPInputStream ends without an error if the header of the next member is damaged.
  */
 
 /** Decompresses all members of a gzip stream (RFC 1952) as they arrive, and skips zeros between and after them. */

@@ -323,7 +323,7 @@ final class JsonFields {
                 || Field.TEXT.others().contains(plain)
                 || (TextField.isFormat(name) && location.path().stream().anyMatch(TextField::isFormat))
                 || (!location.path().isEmpty()
-                        && name.equals(location.path().get(location.path().size() - 1))
+                        && name.equals(location.path().getLast())
                         && !TextField.VALUES.contains(name));
     }
 

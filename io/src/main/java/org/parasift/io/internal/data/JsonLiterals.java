@@ -11,9 +11,7 @@ import java.util.List;
 
 /** Formats the typed values of a workbook or Parquet file as JSON. */
 final class JsonLiterals {
-    /** The fast writer prints doubles identically on every JDK. */
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
             .build();
 

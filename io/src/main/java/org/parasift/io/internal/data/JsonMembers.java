@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.parasift.io.internal.json.JsonValues;
 
 /** Reads all members of JSON records whose text field is not known yet. */
 final class JsonMembers {
@@ -54,13 +53,13 @@ final class JsonMembers {
         if (!rows.isEmpty()) {
             return rows.stream();
         }
-        if (JsonValues.of(object).allMatch(JsonNode::isObject)) {
-            return JsonValues.of(object);
+        if (object.valueStream().allMatch(JsonNode::isObject)) {
+            return object.valueStream();
         }
-        return JsonValues.of(object)
+        return object.valueStream()
                 .filter(member -> member.path(0).isObject())
                 .max(Comparator.comparingInt(JsonNode::size))
-                .map(JsonValues::of)
+                .map(JsonNode::valueStream)
                 .orElseGet(() -> Stream.of(object));
     }
 
@@ -85,7 +84,7 @@ final class JsonMembers {
 
     private static boolean isScores(JsonNode object) {
         return object.size() > 1
-                && JsonValues.of(object)
+                && object.valueStream()
                         .allMatch(score -> score.isBoolean() || (score.isNumber() && score.asDouble() <= 1));
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Joins a text that is stored in parts, as content systems, editors and messengers write it. Strings and blocks are
@@ -108,7 +107,7 @@ final class JsonParagraphs {
     }
 
     private static boolean any(JsonNode array, Predicate<JsonNode> test) {
-        return array.isArray() && JsonValues.of(array).anyMatch(test);
+        return array.isArray() && array.valueStream().anyMatch(test);
     }
 
     private static boolean isTypedText(JsonNode part) {

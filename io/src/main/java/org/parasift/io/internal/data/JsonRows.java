@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Splits a JSON object that holds several records, by column as pandas writes tables, or by key.
@@ -43,10 +42,10 @@ final class JsonRows {
     private static boolean isColumns(JsonNode object, JsonNode first) {
         List<String> keys = names(first);
         if (!keys.isEmpty() && keys.stream().allMatch(JsonRows::isNumber)) {
-            return JsonValues.of(object).allMatch(column -> names(column).equals(keys));
+            return object.valueStream().allMatch(column -> names(column).equals(keys));
         }
         return object.size() > 1
-                && JsonValues.of(object).allMatch(column -> column.isArray() && column.size() == first.size());
+                && object.valueStream().allMatch(column -> column.isArray() && column.size() == first.size());
     }
 
     private static boolean isNumber(String key) {

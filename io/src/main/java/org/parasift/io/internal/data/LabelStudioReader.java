@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.JsonTrees;
-import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Reads a Label Studio JSON export. Each task is a record: its {@code data} holds the text and the other columns, and a
@@ -182,7 +181,7 @@ final class LabelStudioReader extends DataReader {
     private static String answer(JsonNode value) {
         Set<String> labels = new TreeSet<>(); // the order of the clicks must not split the vote
         for (JsonNode choice : value) {
-            List<String> path = JsonValues.of(choice).map(JsonNode::asText).toList();
+            List<String> path = choice.valueStream().map(JsonNode::asText).toList();
             labels.add(choice.isArray() ? String.join(" > ", path) : choice.asText());
         }
         return value.isValueNode() ? value.asText("") : FastTextReader.cell(labels);

@@ -3,7 +3,6 @@ package org.parasift.io.internal.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.parasift.io.internal.json.JsonValues;
 import org.parasift.io.internal.json.SerializedValues;
 
 /**
@@ -42,8 +41,8 @@ public record WrittenText(RecordOptions options, Notices notices) {
     }
 
     private static String listed(JsonNode parts, String value) {
-        if (parts.isArray() && JsonValues.of(parts).allMatch(JsonNode::isTextual)) {
-            return JsonValues.of(parts).map(JsonNode::asText).collect(Collectors.joining("\n"));
+        if (parts.isArray() && parts.valueStream().allMatch(JsonNode::isTextual)) {
+            return parts.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
         }
         String text = JsonParagraphs.ofText(
                 parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);

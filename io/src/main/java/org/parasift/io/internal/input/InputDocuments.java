@@ -95,7 +95,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
 
     /** Reads a stream as a file with this name. */
     public static InputDocuments open(InputStream in, String name, ReadSettings options) {
-        return of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in);
+        return of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, _ -> in);
     }
 
     /**

@@ -45,24 +45,20 @@ final class Blocks {
     private void add(Node parent, Group group, int depth) {
         Container container = group.container();
         List<KeptLine> lines = group.lines();
-        if (container == null) {
-            KeptLine.byParagraph(lines).forEach(paragraph -> parent.appendChild(paragraph(paragraph)));
-        } else if (container instanceof Container.Heading heading) {
-            addHeading(parent, heading.level(), lines, depth);
-        } else if (container instanceof Container.Code code) {
-            parent.appendChild(code(code.language(), lines));
-        } else if (container instanceof Container.Table) {
-            addTable(parent, lines, depth);
-        } else if (container instanceof Container.Cell || nesting(parent) >= MAX_NESTING) {
-            add(parent, lines, depth);
-        } else if (container instanceof Container.Item item) {
-            addItem(parent, item.number(), lines, depth);
-        } else if (container instanceof Container.ItemList) {
-            addList(parent, lines, depth);
-        } else {
-            Node quote = new BlockQuote();
-            parent.appendChild(quote);
-            add(quote, lines, depth);
+        switch (container) {
+            case null -> KeptLine.byParagraph(lines).forEach(paragraph -> parent.appendChild(paragraph(paragraph)));
+            case Container.Heading heading -> addHeading(parent, heading.level(), lines, depth);
+            case Container.Code code -> parent.appendChild(code(code.language(), lines));
+            case Container.Table _ -> addTable(parent, lines, depth);
+            case Container.Cell _ -> add(parent, lines, depth);
+            case Container _ when nesting(parent) >= MAX_NESTING -> add(parent, lines, depth);
+            case Container.Item item -> addItem(parent, item.number(), lines, depth);
+            case Container.ItemList _ -> addList(parent, lines, depth);
+            case Container.Quote _ -> {
+                Node quote = new BlockQuote();
+                parent.appendChild(quote);
+                add(quote, lines, depth);
+            }
         }
     }
 

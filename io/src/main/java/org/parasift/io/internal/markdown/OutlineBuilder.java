@@ -58,7 +58,7 @@ public final class OutlineBuilder {
         }
 
         boolean isCode() {
-            return !containers.isEmpty() && containers.get(containers.size() - 1) instanceof Container.Code;
+            return !containers.isEmpty() && containers.getLast() instanceof Container.Code;
         }
     }
 

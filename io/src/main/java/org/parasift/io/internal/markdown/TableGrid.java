@@ -34,7 +34,7 @@ final class TableGrid {
             column++;
         }
         int start = column;
-        column = Math.min(OVERFLOW, start + Math.max(1, Math.min(MAX_SPAN, columns)));
+        column = Math.min(OVERFLOW, start + Math.clamp(columns, 1, MAX_SPAN));
         if (rows == 0 || rows > 1) {
             freeFrom = column > freeFrom.length ? Arrays.copyOf(freeFrom, column) : freeFrom;
             Arrays.fill(freeFrom, start, column, rows == 0 ? Integer.MAX_VALUE : row + rows);

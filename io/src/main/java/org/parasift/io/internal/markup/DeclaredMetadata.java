@@ -22,7 +22,6 @@ import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.PageMetadata;
-import org.parasift.io.internal.json.JsonValues;
 
 /** Collects what a page declares about itself. JSON-LD takes precedence over Open Graph, and that over other tags. */
 final class DeclaredMetadata {
@@ -185,7 +184,7 @@ final class DeclaredMetadata {
     private static String body(JsonNode item) {
         JsonNode body = item.path("articleBody");
         return body.isArray()
-                ? JsonValues.of(body).map(JsonNode::asText).collect(Collectors.joining("\n"))
+                ? body.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"))
                 : body.asText("");
     }
 
@@ -294,7 +293,7 @@ final class DeclaredMetadata {
     }
 
     private String authors(JsonNode value) {
-        Stream<JsonNode> authors = value.isArray() ? JsonValues.of(value) : Stream.of(value);
+        Stream<JsonNode> authors = value.isArray() ? value.valueStream() : Stream.of(value);
         return joinNames(authors.map(author -> first(
                 text(author),
                 text(author.path("name")),

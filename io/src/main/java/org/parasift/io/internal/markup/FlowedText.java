@@ -46,7 +46,7 @@ final class FlowedText {
             Line line = Line.of(source);
             // An empty line always separates paragraphs, because people leave spaces at their ends.
             if (line.continues(previous) && !line.content.isEmpty()) {
-                StringBuilder paragraph = paragraphs.get(paragraphs.size() - 1);
+                StringBuilder paragraph = paragraphs.getLast();
                 paragraph.setLength(paragraph.length() - (deleteSpace ? 1 : 0));
                 paragraph.append(line.content);
             } else {

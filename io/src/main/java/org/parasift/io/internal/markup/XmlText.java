@@ -86,9 +86,9 @@ public final class XmlText {
     public static List<Article> of(String xml, Consumer<String> notices) {
         List<Article> articles = new ArrayList<>();
         List<Element> roots = Jsoup.parse(xml, "", Parser.xmlParser()).children();
-        if (!roots.isEmpty() && isUnclosed(roots.get(roots.size() - 1), xml)) {
+        if (!roots.isEmpty() && isUnclosed(roots.getLast(), xml)) {
             notices.accept("the file is cut off at line " + xml.lines().count() + " (expected </"
-                    + roots.get(roots.size() - 1).tagName() + ">), so its last article may be incomplete");
+                    + roots.getLast().tagName() + ">), so its last article may be incomplete");
         }
         for (Element root : roots) {
             // MySQL and Solr name their columns in an attribute.

@@ -77,7 +77,7 @@ public final class NumberFormats {
         return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    /** Formats a number with 15 significant digits. Unlike {@code Double.toString}, this is the same on every JDK. */
+    /** Formats a number with 15 significant digits. */
     public static String precise(double value) {
         return new BigDecimal(value, new MathContext(15)).stripTrailingZeros().toString();
     }

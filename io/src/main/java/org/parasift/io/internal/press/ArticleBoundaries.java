@@ -70,14 +70,14 @@ final class ArticleBoundaries {
     }
 
     private void attachTrailer() {
-        int last = starts.get(starts.size() - 1);
-        if (last == 0 || header >= 0 || ExportMarkers.endsArticle(lines.get(lines.size() - 1))) {
+        int last = starts.getLast();
+        if (last == 0 || header >= 0 || ExportMarkers.endsArticle(lines.getLast())) {
             return;
         }
         List<ExportLine> trailer = lines.subList(last, lines.size());
         boolean summary = lines.get(last - 1).matches(ExportMarkers.ACCESSION) && FactivaLayout.isSummary(trailer);
         if (summary || trailer.stream().allMatch(FactivaLayout::isPageFooter)) {
-            starts.remove(starts.size() - 1);
+            starts.removeLast();
         }
     }
 }

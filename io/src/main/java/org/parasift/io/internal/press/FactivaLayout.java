@@ -137,7 +137,7 @@ final class FactivaLayout {
         if (body.size() < 2) {
             return body;
         }
-        ExportLine last = body.get(body.size() - 1);
+        ExportLine last = body.getLast();
         boolean endsList = !last.afterGap() && body.get(body.size() - 2).matches(PUBLISHER);
         boolean isPublisher = last.text().equals(source) || (last.matches(PUBLISHER) && !endsList);
         return isPublisher ? withoutCodes(body.subList(0, body.size() - 1)) : body;

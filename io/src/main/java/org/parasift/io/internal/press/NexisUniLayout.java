@@ -66,8 +66,8 @@ final class NexisUniLayout {
                 body.addAll(section.subList(1, section.size()));
             }
         }
-        while (!body.isEmpty() && isClosingField(body.get(body.size() - 1))) {
-            body.remove(body.size() - 1);
+        while (!body.isEmpty() && isClosingField(body.getLast())) {
+            body.removeLast();
         }
         boolean hasLoadDate = lines.stream().anyMatch(line -> line.startsWith(ExportMarkers.LOAD_DATE));
         int markers = ArticleParts.count(hasEnd, header.hasBookmark(), hasLoadDate);
@@ -123,7 +123,7 @@ final class NexisUniLayout {
             if (isHeading(line) || isNotes) {
                 sections.add(new ArrayList<>());
             }
-            sections.get(sections.size() - 1).add(line);
+            sections.getLast().add(line);
         }
         return sections;
     }

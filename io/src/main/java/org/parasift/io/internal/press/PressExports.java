@@ -122,7 +122,7 @@ public final class PressExports {
             articles.add(article.whole(text.substring(start, end)));
             start = end;
         }
-        return articles;
+        return List.copyOf(articles);
     }
 
     /** Returns the lines of an article from {@link #inText} that are not the database's own, without their labels. */
@@ -171,7 +171,7 @@ public final class PressExports {
 
     /** Returns the offset between two pieces. Blank lines go with the next one only after a marker that ends an article. */
     private static int cut(String text, List<ExportLine> piece, List<ExportLine> next) {
-        ExportLine last = piece.get(piece.size() - 1);
+        ExportLine last = piece.getLast();
         if (ExportMarkers.endsArticle(last)) {
             int end = last.range().end();
             while (!ParagraphSplitter.isLineEnd(text.charAt(end))) {

@@ -139,8 +139,8 @@ final class ProQuestLayout {
             body.add(withoutLabel(lines.get(label), ProQuestHeader.FULL_TEXT));
             lines.subList(label + 1, end).forEach(line -> body.add(withoutLabel(line, CAPTION_LABEL)));
             body.removeIf(ProQuestLayout::isOwnLine);
-            if (body.size() > 1 && isByline(body.get(body.size() - 1))) {
-                body.remove(body.size() - 1);
+            if (body.size() > 1 && isByline(body.getLast())) {
+                body.removeLast();
             }
         }
         List<ExportLine> header = lines.subList(0, Math.min(label, ProQuestIndex.start(lines, 0, anchor, title)));

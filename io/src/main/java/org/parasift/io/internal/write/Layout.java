@@ -24,7 +24,7 @@ public enum Layout {
      */
     public static Layout of(Article article) {
         List<Paragraph> paragraphs = article.paragraphs();
-        int blocks = paragraphs.get(paragraphs.size() - 1).block() + 1;
+        int blocks = paragraphs.getLast().block() + 1;
         if (paragraphs.size() == 1) {
             return ONE_PARAGRAPH;
         }

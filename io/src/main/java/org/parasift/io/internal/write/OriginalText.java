@@ -8,7 +8,6 @@ import java.util.List;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonSyntax;
 import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.json.JsonValues;
 
 /** Rebuilds an original from its cleaned text and its {@link RemovedRecord}. */
 final class OriginalText {
@@ -59,7 +58,8 @@ final class OriginalText {
     /** Returns whether a text has the original's length, and every removed span in its place. */
     static boolean isOriginal(JsonNode record, String text) {
         return text.length() == record.path("original").asInt()
-                && JsonValues.of(record.path("spans"))
+                && record.path("spans")
+                        .valueStream()
                         .allMatch(span -> text.startsWith(
                                 span.path("text").asText(), span.path("start").asInt()));
     }
@@ -92,7 +92,7 @@ final class OriginalText {
             }
             object = object.substring(0, earlierAt) + record.path("earlier").asText() + object.substring(earlierAt);
             List<Integer> breaks =
-                    JsonValues.of(record.path("breaks")).map(JsonNode::asInt).toList();
+                    record.path("breaks").valueStream().map(JsonNode::asInt).toList();
             return record.path("before").asText()
                     + JsonObject.withBreaks(object, breaks)
                     + record.path("lineEnd").asText("\n");

@@ -47,7 +47,6 @@ final class RowOrder {
     /** Returns whether some of these rows, which come next, would have to wait. */
     boolean wouldWait(List<TableRow> rows) {
         long first = rows.isEmpty() ? -1 : rows.get(0).position();
-        return first >= 0
-                && ((first != 0 && first != next) || rows.get(rows.size() - 1).position() != first + rows.size() - 1);
+        return first >= 0 && ((first != 0 && first != next) || rows.getLast().position() != first + rows.size() - 1);
     }
 }

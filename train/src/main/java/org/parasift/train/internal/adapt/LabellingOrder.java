@@ -162,7 +162,7 @@ public final class LabellingOrder {
             }
             learn(own.get(best), known);
             order.add(best);
-            open.remove((Integer) best);
+            open.remove(/* element */ (Integer) best);
         }
         last.forEach(a -> gain[a] = gain(own.get(a), known));
         oversized.forEach(a -> gain[a] = gain(own.get(a), known));

@@ -189,6 +189,6 @@ public record CalibrationChoice(
     }
 
     private static double inside(double probability) {
-        return Math.min(1 - CERTAIN, Math.max(CERTAIN, probability));
+        return Math.clamp(probability, CERTAIN, 1 - CERTAIN);
     }
 }

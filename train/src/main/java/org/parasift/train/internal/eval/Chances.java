@@ -89,7 +89,7 @@ public final class Chances {
 
     /** Returns the curve's 95% confidence band, bootstrapped by article. It has a width even if the ranking is perfect. */
     public List<Band> band(long seed) {
-        int rounds = (int) Math.max(50, Math.min(ROUNDS, WORK / Math.max(1, pairs.size())));
+        int rounds = Math.clamp(WORK / Math.max(1, pairs.size()), 50, ROUNDS);
         Bootstrap bootstrap = new Bootstrap(rows.articles, rounds, seed, this::precisionAt);
         List<Band> band = new ArrayList<>();
         long articles = rows.articlesWithPositives();

@@ -151,7 +151,7 @@ final class CorrectionFit {
     }
 
     private static double release(int newArticles) {
-        return Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
+        return Math.clamp((double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES), 0, 1);
     }
 
     /** Returns the lowest drop threshold that may be selected. Only many articles have enough story to check a lower one on. */

@@ -70,14 +70,14 @@ final class TopicCorrectionFit {
     TopicCorrectionFit(ModelImpl base) {
         this.earlier = TopicSetting.correction(base);
         this.threshold = base.topicModel().map(TopicModel::threshold).orElse(0.0);
-        this.thresholdLogit = Math.max(-LIMIT, Math.min(LIMIT, StrictMath.log(threshold / (1 - threshold))));
+        this.thresholdLogit = Math.clamp(StrictMath.log(threshold / (1 - threshold)), -LIMIT, LIMIT);
         this.review = base.topicModel().map(TopicModel::review).orElse(0.0);
         // The log-odds of a user's own topic have another scale, on which a shift could lose many articles.
         boolean isBuiltIn = base.topicModel()
                         .filter(topic -> topic.name().equals("geopolitics"))
                         .isPresent()
                 && base.manifest().keySet().stream().noneMatch(key -> key.endsWith("topic.name"));
-        this.maxShift = isBuiltIn ? Math.max(0, Math.min(MAX_SHIFT, HIGHEST_THRESHOLD - thresholdLogit)) : 0;
+        this.maxShift = isBuiltIn ? Math.clamp(HIGHEST_THRESHOLD - thresholdLogit, 0, MAX_SHIFT) : 0;
     }
 
     boolean keeps(double logit) {

@@ -113,7 +113,7 @@ public final class ExtractedRows {
                 rows.add(Example.ofText("label " + label, words, label, ""));
             }
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     private List<Example> withLabelRows(List<Example> rows) {

@@ -17,7 +17,7 @@ import org.tribuo.Tribuo;
  */
 public final class Fitter {
     /**
-     * Texts whose probabilities are checked each time a model is loaded; see {@link Model#withGolden}. They are
+     * Texts whose probabilities are checked each time a model is loaded. They are
      * synthetic, so that the check stores no training data in the model file.
      */
     public static final List<String> GOLDEN = List.of(

@@ -136,6 +136,6 @@ public record BarChart(String axis, List<Bar> bars) {
             ticks.add(i * step);
         }
         List<String> labels = ticks.stream().map(format::format).toList();
-        return new Plot.Axis(axis, ticks.get(0), ticks.get(ticks.size() - 1), ticks, labels);
+        return new Plot.Axis(axis, ticks.get(0), ticks.getLast(), ticks, labels);
     }
 }

@@ -204,7 +204,7 @@ public final class Plot {
         taken.add(box);
         List<double[]> lead = lead(dot, box);
         if (!lead.isEmpty()) {
-            double[] end = lead.get(lead.size() - 1);
+            double[] end = lead.getLast();
             element("<path class=\"lead-line\" d=\"M%.1f %.1fL%.1f %.1f\"/>", dot.x, dot.y, end[0], end[1]);
             drawn.addAll(lead);
         }
@@ -267,6 +267,6 @@ public final class Plot {
 
     double y(double value) {
         double share = (value - y.low) / (y.high - y.low);
-        return frame.height - BOTTOM - Math.max(0, Math.min(1, share)) * (frame.height - TOP - BOTTOM);
+        return frame.height - BOTTOM - Math.clamp(share, 0, 1) * (frame.height - TOP - BOTTOM);
     }
 }

@@ -52,7 +52,7 @@ final class SyntheticMarkup {
         List<Integer> ends = new ArrayList<>();
         for (String paragraph : paragraphs) {
             String tail = paragraph.substring(Math.max(0, paragraph.length() - TAIL));
-            int at = page.html().indexOf(tail + "</p>", ends.isEmpty() ? 0 : ends.get(ends.size() - 1));
+            int at = page.html().indexOf(tail + "</p>", ends.isEmpty() ? 0 : ends.getLast());
             if (at >= 0) {
                 ends.add(at + tail.length());
             }
@@ -61,7 +61,7 @@ final class SyntheticMarkup {
             return Optional.empty();
         }
         StringBuilder html = new StringBuilder(page.html());
-        int last = ends.get(ends.size() - 1) + "</p>".length();
+        int last = ends.getLast() + "</p>".length();
         switch (random.nextInt(10)) {
             case 0, 1, 2 -> addNotes(html, ends);
             case 3, 4, 5 -> insert(html, ends, cards());
@@ -103,7 +103,7 @@ final class SyntheticMarkup {
                     .replace("@t", kept(text())));
         }
         notes.append(item.startsWith("<li") ? "</ol>" : "").append("</" + box + ">");
-        int last = ends.get(ends.size() - 1);
+        int last = ends.getLast();
         String closing = pick("</p>|</div>|</article>|</article>|</main>|</section>");
         int end = html.indexOf(closing, last);
         html.insert(end < 0 ? last + "</p>".length() : end + closing.length(), notes);

@@ -62,7 +62,7 @@ final class RemovalSections {
         if (emptied.count > 0) {
             sections.add(emptied.view("Articles with only boilerplate").and("anchor", "emptied"));
         }
-        return sections;
+        return List.copyOf(sections);
     }
 
     private boolean isSmall() {

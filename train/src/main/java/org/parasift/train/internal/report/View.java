@@ -42,7 +42,7 @@ final class View extends AbstractMap<String, Object> {
     /** Creates one bar for {@code bars.mustache}. */
     static View bar(String name, double fraction, String value) {
         return of("name", name)
-                .and("width", String.format(Locale.ROOT, "%.1f", 100 * Math.max(0, Math.min(1, fraction))))
+                .and("width", String.format(Locale.ROOT, "%.1f", 100 * Math.clamp(fraction, 0, 1)))
                 .and("value", value);
     }
 

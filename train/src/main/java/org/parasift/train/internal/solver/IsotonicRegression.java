@@ -44,7 +44,7 @@ public final class IsotonicRegression {
         List<Double> after = new ArrayList<>();
         for (Pool pool : pools) {
             double middle = pool.sum / pool.rows;
-            before.add(before.isEmpty() ? middle : Math.max(middle, Math.nextUp(before.get(before.size() - 1))));
+            before.add(before.isEmpty() ? middle : Math.max(middle, Math.nextUp(before.getLast())));
             after.add(pool.share());
         }
         return new Calibration.Isotonic(before, after);
@@ -53,8 +53,8 @@ public final class IsotonicRegression {
     /** Appends a pool and merges it with preceding pools whose positive fraction is not lower. */
     private static void add(Pool added, List<Pool> pools) {
         Pool last = added;
-        while (!pools.isEmpty() && pools.get(pools.size() - 1).share() >= last.share()) {
-            last = pools.remove(pools.size() - 1).and(last);
+        while (!pools.isEmpty() && pools.getLast().share() >= last.share()) {
+            last = pools.removeLast().and(last);
         }
         pools.add(last);
     }

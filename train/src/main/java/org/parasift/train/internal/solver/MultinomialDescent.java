@@ -210,7 +210,7 @@ public final class MultinomialDescent implements Descent {
     }
 
     /**
-     * Returns {@code (float) StrictMath.exp(x)}, which on JDK 17 is a native call. Both methods are within one ulp of the exact
+     * Returns {@code (float) StrictMath.exp(x)}, which the JVM does not replace with an intrinsic. Both methods are within one ulp of the exact
      * result, so the intrinsic gives the same float unless it is next to a rounding boundary.
      */
     public static float exp(float x) {

@@ -48,7 +48,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
         if (chosen.isEmpty()) {
             return Optional.empty();
         }
-        ModelSelection.Candidate base = candidates.get(candidates.size() - 1);
+        ModelSelection.Candidate base = candidates.getLast();
         return base.heldOut()
                 .map(counts -> new BaseComparison(base.name(), SpamScores.of(counts), SpamScores.of(chosen.get()), 0));
     }

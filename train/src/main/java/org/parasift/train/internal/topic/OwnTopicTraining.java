@@ -37,7 +37,7 @@ import org.parasift.train.internal.topic.HeldOutTopics.Scored;
  * Replaces the topic of a news model with a user's own; this is {@code parasift train-topic}. It removes the boilerplate of the
  * examples, cross-validates a topic model on their stories, and sets the threshold from the held-out probabilities.
  *
- * @param base the news model that removes boilerplate; see {@link Model#usesMarkup} for web pages
+ * @param base the news model that removes boilerplate
  * @param name the name of the topic
  * @param vectors the pretrained vectors
  * @param recall the fraction of on-topic articles that the threshold aims to keep, between 0 and 1; by default, the

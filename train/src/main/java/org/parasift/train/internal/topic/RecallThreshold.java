@@ -109,7 +109,7 @@ final class RecallThreshold {
     }
 
     private static double logit(double probability) {
-        double p = Math.min(1 - CERTAIN, Math.max(CERTAIN, probability));
+        double p = Math.clamp(probability, CERTAIN, 1 - CERTAIN);
         return StrictMath.log(p / (1 - p));
     }
 }

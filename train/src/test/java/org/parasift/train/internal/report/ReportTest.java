@@ -405,7 +405,7 @@ class ReportTest {
             ticks.add(Integer.parseInt(tick.group(1)));
         }
         assertThat(ticks).isSorted().doesNotHaveDuplicates().hasSizeGreaterThan(3);
-        assertThat(ticks.get(ticks.size() - 1)).isGreaterThan(30);
+        assertThat(ticks.getLast()).isGreaterThan(30);
         assertThat(plot).contains("class=\"tick\" x=\"51.0\" y=\"16.0\"");
     }
 

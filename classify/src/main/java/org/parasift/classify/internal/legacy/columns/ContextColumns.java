@@ -196,8 +196,8 @@ public final class ContextColumns {
         into[at++] = spam(p - 5, p);
         into[at++] = spam(p + 1, p + 6);
         into[at++] = (float) (p - firstProse) / Math.max(1, lastProse - firstProse);
-        into[at++] = Math.max(-NEAR, Math.min(NEAR, p - firstProse));
-        into[at++] = Math.max(-NEAR, Math.min(NEAR, p - lastProse));
+        into[at++] = Math.clamp(p - firstProse, -NEAR, NEAR);
+        into[at++] = Math.clamp(p - lastProse, -NEAR, NEAR);
         into[at++] = prose(p + 1, p + 4);
         into[at++] = prose(p - 3, p);
         into[at++] = prose(p + 1, p + 9);

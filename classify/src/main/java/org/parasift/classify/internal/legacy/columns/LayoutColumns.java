@@ -201,7 +201,7 @@ public final class LayoutColumns {
                 if (line.text.length() >= PROSE && error < UNLIKE_ERROR && line.scores[PAGE] < 0) {
                     return false;
                 }
-                balance += line.text.length() * Math.max(-1, Math.min(1, 1 - 2 * error / UNLIKE_ERROR));
+                balance += line.text.length() * Math.clamp(1 - 2 * error / UNLIKE_ERROR, -1, 1);
             }
         }
         // News about blocked sites quotes error messages, but error pages cite no sources.
@@ -318,7 +318,7 @@ public final class LayoutColumns {
         into[at++] = errorPage ? 1 : 0;
         into[at++] = links;
         into[at++] = numbers;
-        into[at++] = headline < 0 ? FAR + 1 : Math.max(-FAR, Math.min(FAR, p - headline));
+        into[at++] = headline < 0 ? FAR + 1 : Math.clamp(p - headline, -FAR, FAR);
         into[at++] = line.afterCommentMarker;
         into[at++] = markers;
         into[at++] = prose == 0 ? -NONE : comments / prose;

@@ -179,7 +179,7 @@ public final class PieceColumns {
 
     /** Converts a probability, which may be 0 or 1, to finite log-odds. */
     public static double logOdds(double probability) {
-        double p = Math.min(1 - CERTAIN, Math.max(CERTAIN, probability));
+        double p = Math.clamp(probability, CERTAIN, 1 - CERTAIN);
         return StrictMath.log(p / (1 - p));
     }
 }

@@ -25,7 +25,7 @@ public final class Samples {
     /** Replaces the samples with those of a text. */
     public void select(char[] text, int from, int to) {
         long length = (long) to - from;
-        count = (int) Math.max(1, Math.min(MAX_COUNT, (length + LENGTH / 2) / LENGTH));
+        count = Math.clamp((length + LENGTH / 2) / LENGTH, 1, MAX_COUNT);
         for (int i = 0; i < count; i++) {
             int start = from + (int) (length * i / count);
             int next = from + (int) (length * (i + 1) / count);

@@ -85,8 +85,7 @@ final class MarkdownParagraphs {
             addFixed(first, end, Role.ADDRESS);
         } else if (kind == Kind.QUOTATION && !paragraphs.isEmpty() && end == first + 1) {
             // A bare > separates two quoted paragraphs.
-            unscored.addDependent(
-                    lines.get(first), paragraphs.get(paragraphs.size() - 1).firstLine());
+            unscored.addDependent(lines.get(first), paragraphs.getLast().firstLine());
         } else {
             IntStream.range(first, end).forEach(this::addVerbatim);
         }
@@ -141,9 +140,8 @@ final class MarkdownParagraphs {
         } else if (code.text().isEmpty()) {
             addVerbatim(line);
             addDependents(line + 1, end, lines.get(line));
-        } else if (!paragraphs.isEmpty()
-                && paragraphs.get(paragraphs.size() - 1).text().endsWith(":")) {
-            addDependents(line, end, paragraphs.get(paragraphs.size() - 1).firstLine());
+        } else if (!paragraphs.isEmpty() && paragraphs.getLast().text().endsWith(":")) {
+            addDependents(line, end, paragraphs.getLast().firstLine());
         } else {
             paragraphs.add(new VisibleParagraph(lines.subList(line, end), code, Kind.CODE));
         }

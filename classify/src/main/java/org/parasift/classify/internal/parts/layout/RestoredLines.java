@@ -20,7 +20,7 @@ final class RestoredLines {
             Paragraph line = source.paragraphs().get(range.line());
             boolean sameLine = previous != null && previous.line() == range.line();
             if (previous != null && sameLine && isOneParagraph(previous, range, layout)) {
-                Paragraph last = restored.remove(restored.size() - 1);
+                Paragraph last = restored.removeLast();
                 restored.add(
                         new Paragraph(last.index(), last.block(), last.start(), Math.max(last.end(), range.end())));
             } else {

@@ -22,7 +22,7 @@ public record UnitLayout(Layout layout, List<SourceRange> ranges, List<Segment> 
 
     /** Returns whether a line has no text that is scored, and takes the result of another line. */
     public boolean isDependent(int line) {
-        if (ranges.get(ranges.size() - 1).line() == ranges.size() - 1) { // one range per line
+        if (ranges.getLast().line() == ranges.size() - 1) { // one range per line
             return ranges.get(line).role() == SourceRange.Role.DEPENDENT;
         }
         int first = Search.first(ranges, range -> range.line() >= line);

@@ -50,7 +50,7 @@ record VisibleParagraph(List<Paragraph> lines, MappedText visible, Kind kind) {
 
     /** Returns the end of the last line in the source, exclusive. */
     int end() {
-        return lines.get(lines.size() - 1).end();
+        return lines.getLast().end();
     }
 
     VisibleParagraph with(MappedText other) {

@@ -120,7 +120,7 @@ final class VisibleText {
         }
         List<Inline> inlines = markdown.inlines();
         int start = lines.get(0).start();
-        int lastLineStart = lines.get(lines.size() - 1).start();
+        int lastLineStart = lines.getLast().start();
         int first = Search.first(inlines, inline -> inline.start() >= start);
         if (first == inlines.size()) {
             return false;

@@ -58,7 +58,7 @@ final class CapitalSegments {
                 boolean isRemnant = part.length() < segment.length()
                         && text.substring(start, end).chars().noneMatch(c -> Chars.isLower((char) c));
                 boolean isAttached = followsRemnant || (isRemnant && start > from);
-                into.add(isAttached ? into.remove(into.size() - 1).through(part) : part);
+                into.add(isAttached ? into.removeLast().through(part) : part);
                 followsRemnant = isRemnant;
             }
         }

@@ -61,7 +61,7 @@ public final class LiteralBreaks {
         for (Paragraph line : article.paragraphs()) {
             segments.addAll(selected.test(line.index()) ? split(article.text(), line) : List.of(Segment.of(line)));
         }
-        return segments;
+        return List.copyOf(segments);
     }
 
     /** Returns whether an article has at least as many clear markers as lines. With fewer, they are part of its content. */

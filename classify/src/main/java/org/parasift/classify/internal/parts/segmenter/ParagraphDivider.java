@@ -152,7 +152,7 @@ public final class ParagraphDivider {
             }
         }
         segments.add(new Segment(whole.line(), start, text.length(), kind, before, inside, Gap.LINE_END));
-        return segments;
+        return List.copyOf(segments);
     }
 
     /** Returns the indexes of the candidates at which to cut. */

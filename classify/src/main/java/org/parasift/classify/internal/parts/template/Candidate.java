@@ -71,7 +71,7 @@ final class Candidate {
     }
 
     private static double logOdds(double probability) {
-        return Math.max(-MAX_LOG_ODDS, Math.min(MAX_LOG_ODDS, StrictMath.log(probability / (1 - probability))));
+        return Math.clamp(StrictMath.log(probability / (1 - probability)), -MAX_LOG_ODDS, MAX_LOG_ODDS);
     }
 
     private static boolean isHeadline(Observation seen) {

@@ -68,7 +68,7 @@ public final class TemplateExtent {
         List<Long> known = wordsAfterPrefix(example);
         List<Long> words = wordsAfterPrefix(text);
         return 2 * words.stream().filter(known::contains).count() > words.size()
-                && words.get(words.size() - 1).equals(known.get(known.size() - 1));
+                && words.getLast().equals(known.getLast());
     }
 
     private static List<Long> wordsAfterPrefix(TemplateKeys text) {

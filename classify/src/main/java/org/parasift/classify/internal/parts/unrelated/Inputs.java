@@ -31,7 +31,7 @@ public final class Inputs {
 
     /** Sets an input to the bounded log-odds of a probability. */
     public void setProbability(Evidence input, double probability) {
-        set(input, Math.max(-CERTAIN, Math.min(CERTAIN, StrictMath.log(probability / (1 - probability)))));
+        set(input, Math.clamp(StrictMath.log(probability / (1 - probability)), -CERTAIN, CERTAIN));
     }
 
     void set(Evidence input, double value) {

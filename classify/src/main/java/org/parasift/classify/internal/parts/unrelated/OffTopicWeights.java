@@ -75,7 +75,7 @@ public final class OffTopicWeights {
     }
 
     private double topicTerm(double probability) {
-        return topicWeight * Math.max(-CERTAIN, Math.min(CERTAIN, StrictMath.log(probability / (1 - probability))));
+        return topicWeight * Math.clamp(StrictMath.log(probability / (1 - probability)), -CERTAIN, CERTAIN);
     }
 
     private double term(ParagraphWords words, int subword) {

@@ -76,7 +76,7 @@ public final class Regression {
     }
 
     public static double fixedPoint(double value) {
-        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
+        return TreeNodes.rounded(Math.clamp(value, -LIMIT, LIMIT));
     }
 
     /** Writes the first inputs. The others must have no weight. */

@@ -140,7 +140,7 @@ public final class StoryInputs {
     private static double[] others(double[] scores, int own) {
         double[] others = new double[scores.length - 1];
         for (int i = 0; i < others.length; i++) {
-            others[i] = Math.max(LOWEST, Math.min(HIGHEST, scores[i < own ? i : i + 1]));
+            others[i] = Math.clamp(scores[i < own ? i : i + 1], LOWEST, HIGHEST);
         }
         return others;
     }

@@ -71,7 +71,7 @@ public final class StoryPitches {
                 firstOfRun = i + 1;
             }
         }
-        return suspects;
+        return List.copyOf(suspects);
     }
 
     /** Returns whether the text of a suspect also has a sentence of the story. */

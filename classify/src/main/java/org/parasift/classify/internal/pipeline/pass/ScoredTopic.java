@@ -56,7 +56,7 @@ final class ScoredTopic implements ArticleTopic {
         this.story = story;
         this.isStory = story::get;
         double threshold = classifier.threshold();
-        this.bias = OFF_TOPIC + Math.max(-LIMIT, Math.min(LIMIT, StrictMath.log(threshold / (1 - threshold))));
+        this.bias = OFF_TOPIC + Math.clamp(StrictMath.log(threshold / (1 - threshold)), -LIMIT, LIMIT);
     }
 
     /** Scores the open article, whose language the model must support. */

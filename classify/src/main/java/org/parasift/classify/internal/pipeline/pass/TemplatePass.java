@@ -175,7 +175,7 @@ public final class TemplatePass implements Pass {
         boolean allDropped = true;
         for (SourceRange range : ranges) {
             List<TemplateKeys> forms = open(source, range);
-            TemplateKeys text = forms.get(forms.size() - 1);
+            TemplateKeys text = forms.getLast();
             Predicate<Template> mayDrop = found -> score(unit) >= found.minScore()
                     && (isDroppedAnyway(unit, source) || extent.covers(found, text, end(source, range)));
             Template template = index.find(source.site, source.literalSite, forms, mayDrop);

@@ -209,7 +209,7 @@ public final class UnrelatedPass implements Pass {
             own.protect(Safeguards.protection(suspect, Guarded.PITCH, settings));
             scorers.add(own);
         }
-        return scorers;
+        return List.copyOf(scorers);
     }
 
     private StoryForm form(UnitTable table, Story story, boolean opensSoftly) {

@@ -81,6 +81,6 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
     }
 
     private static double fixedPoint(double value) {
-        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
+        return TreeNodes.rounded(Math.clamp(value, -LIMIT, LIMIT));
     }
 }

@@ -141,6 +141,6 @@ final class NetworkWorker implements Scorer.Worker {
     }
 
     private static double fixedPoint(double value) {
-        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
+        return TreeNodes.rounded(Math.clamp(value, -LIMIT, LIMIT));
     }
 }

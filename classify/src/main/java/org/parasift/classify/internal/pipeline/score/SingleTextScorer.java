@@ -73,7 +73,7 @@ public final class SingleTextScorer implements UnitScorer {
     }
 
     private static double boundedLogOdds(double probability) {
-        return Math.max(-MAX_LOG_ODDS, Math.min(MAX_LOG_ODDS, StrictMath.log(probability / (1 - probability))));
+        return Math.clamp(StrictMath.log(probability / (1 - probability)), -MAX_LOG_ODDS, MAX_LOG_ODDS);
     }
 
     private double term(int input) {

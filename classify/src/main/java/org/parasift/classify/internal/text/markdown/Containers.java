@@ -150,7 +150,7 @@ final class Containers {
 
     void closeUnmatched() {
         while (open.size() > matched) {
-            open.remove(open.size() - 1);
+            open.removeLast();
         }
     }
 
@@ -163,6 +163,6 @@ final class Containers {
     }
 
     private Container innermost() {
-        return open.get(open.size() - 1);
+        return open.getLast();
     }
 }

@@ -68,25 +68,22 @@ final class Oracle {
     }
 
     private void addBlock(Node node, int quoteDepth, int list) {
-        if (node instanceof Paragraph) {
-            outline.add(Kind.PARAGRAPH, 0, quoteDepth, list, content(node));
-        } else if (node instanceof Heading heading) {
-            outline.add(Kind.HEADING, heading.getLevel(), quoteDepth, list, content(node));
-        } else if (node instanceof ThematicBreak) {
-            outline.add(Kind.THEMATIC_BREAK, 0, quoteDepth, list, "");
-        } else if (node instanceof FencedCodeBlock code) {
-            outline.add(Kind.CODE, 0, quoteDepth, list, code.getLiteral());
-        } else if (node instanceof TableBlock) {
-            comparable &= isRegular(node);
-            outline.add(Kind.TABLE, 0, quoteDepth, list, content(node));
-        } else if (node instanceof LinkReferenceDefinition) {
-            outline.add(Kind.DEFINITION, 0, quoteDepth, list, "");
-        } else if (node instanceof IndentedCodeBlock || node instanceof HtmlBlock) {
-            comparable = false;
-        } else {
-            int innerList = node instanceof ListBlock ? lists++ : list;
-            for (Node child : children(node)) {
-                addBlock(child, node instanceof BlockQuote ? quoteDepth + 1 : quoteDepth, innerList);
+        switch (node) {
+            case Paragraph _ -> outline.add(Kind.PARAGRAPH, 0, quoteDepth, list, content(node));
+            case Heading heading -> outline.add(Kind.HEADING, heading.getLevel(), quoteDepth, list, content(node));
+            case ThematicBreak _ -> outline.add(Kind.THEMATIC_BREAK, 0, quoteDepth, list, "");
+            case FencedCodeBlock code -> outline.add(Kind.CODE, 0, quoteDepth, list, code.getLiteral());
+            case TableBlock _ -> {
+                comparable &= isRegular(node);
+                outline.add(Kind.TABLE, 0, quoteDepth, list, content(node));
+            }
+            case LinkReferenceDefinition _ -> outline.add(Kind.DEFINITION, 0, quoteDepth, list, "");
+            case IndentedCodeBlock _, HtmlBlock _ -> comparable = false;
+            default -> {
+                int innerList = node instanceof ListBlock ? lists++ : list;
+                for (Node child : children(node)) {
+                    addBlock(child, node instanceof BlockQuote ? quoteDepth + 1 : quoteDepth, innerList);
+                }
             }
         }
     }
