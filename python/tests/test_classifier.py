@@ -200,7 +200,7 @@ def test_metadata_routing_passes_weights_only_on_request(fitted):
 def test_metadata_routing_reaches_the_clones_in_model_selection():
     texts, y = TEXTS + NEW, [*LABELS, "sport", "food", "food"]
     weights = {"sample_weight": numpy.array([1] * 26 + [2])}
-    options = {"cv": [(range(24), range(24, 27))], "error_score": "raise"}
+    options = {"cv": [(numpy.arange(24), numpy.arange(24, 27))], "error_score": "raise"}
     classifier = quick().set_score_request(sample_weight=True)
     assert cross_val_score(classifier, texts, y, params=weights, **options).tolist() == [0.5]
     search = GridSearchCV(Pipeline([("model", classifier)]), {"model__seed": [2]}, refit=False, **options)
@@ -275,7 +275,7 @@ def test_a_matrix_gives_a_matrix_with_all_its_columns():
 
 
 def test_cross_val_score_with_several_labels():
-    folds = [(range(0, 40, 2), range(1, 40, 2))]
+    folds = [(numpy.arange(0, 40, 2), numpy.arange(1, 40, 2))]
     [score] = cross_val_score(quick(), MIXED, numpy.array(INDICATOR), cv=folds, scoring="f1_micro", error_score="raise")
     assert score > 0.8
 
