@@ -11,7 +11,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-Records = Iterable[dict[str, Any]]
+type Records = Iterable[dict[str, Any]]
 
 # A script reads a smaller file into a list, and streams a larger one.
 LARGEST_LIST = 100_000_000

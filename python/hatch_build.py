@@ -34,7 +34,7 @@ def build_jar(project: Path) -> Path:
         raise RuntimeError(f"{maven} is missing; install from a complete checkout of Parasift")
     home = os.environ.get("JAVA_HOME")
     if not shutil.which("javac", path=os.path.join(home, "bin") if home else None):
-        raise RuntimeError("building Parasift requires JDK 17 or newer; install it or set JAVA_HOME")
+        raise RuntimeError("building Parasift requires JDK 25 or newer; install it or set JAVA_HOME")
     goals = ["-B", "-ntp", "-q", "-pl", "cli", "-am", "package", "-Dmaven.test.skip=true"]
     subprocess.run([maven, *goals], cwd=project, stdin=subprocess.DEVNULL, check=True)
     return project / "cli/target/parasift.jar"

@@ -14,8 +14,8 @@ from resiliparse.extract.html2text import extract_plain_text
 import parasift
 from line_classifier import Classifier, Model
 
-Record = dict[str, Any]
-System = Callable[[Sequence[Record]], list[str]]
+type Record = dict[str, Any]
+type System = Callable[[Sequence[Record]], list[str]]
 
 _STOP_LISTS = dict(
     pair.split(":")

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from onnx import NodeProto, TensorProto, helper, numpy_helper
 from safetensors.numpy import load_file
 
-Floats = NDArray[np.float32]
+type Floats = NDArray[np.float32]
 
 LAYERS = 12
 HEADS = 12

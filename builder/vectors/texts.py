@@ -1,6 +1,7 @@
 """Reads the texts to which the table is fitted: parallel sentences, news clauses and frequent words."""
 
 import hashlib
+import itertools
 import json
 import lzma
 import re
@@ -52,8 +53,7 @@ def passages(data: Path) -> dict[str, list[str]]:
     joined = {}
     for language, sentences in by_language(data).items():
         held_out = [record["text"] for record in sorted(sentences[::HELD_OUT], key=lambda record: record["topic"])]
-        starts = range(0, len(held_out), PASSAGE_SENTENCES)
-        joined[language] = [" ".join(held_out[start : start + PASSAGE_SENTENCES]) for start in starts]
+        joined[language] = [" ".join(batch) for batch in itertools.batched(held_out, PASSAGE_SENTENCES, strict=False)]
     return joined
 
 

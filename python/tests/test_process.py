@@ -88,7 +88,7 @@ def test_a_script_exits_without_warnings():
 def test_missing_java_is_reported(cleaner, tmp_path, monkeypatch, variable, message):
     monkeypatch.delenv("JAVA_HOME", raising=False)
     monkeypatch.setenv(variable, str(tmp_path))
-    with pytest.raises(parasift.JavaNotFoundError, match=f"{message}; install Java 17"):
+    with pytest.raises(parasift.JavaNotFoundError, match=f"{message}; install Java 25"):
         cleaner.clean(TALKS)
 
 

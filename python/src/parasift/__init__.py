@@ -1,4 +1,4 @@
-"""Removes boilerplate from scraped news, and trains text classifiers. Requires Java 17 or newer, or parasift[java].
+"""Removes boilerplate from scraped news, and trains text classifiers. Requires Java 25 or newer, or parasift[java].
 
     story = parasift.clean(text, title=title, any_topic=True).text
 
@@ -13,10 +13,8 @@ find_duplicates finds the texts that nearly equal an earlier one.
 correct_topic corrects the topic filter by your labels. TextClassifier and train_topic train models on your own texts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any, Unpack
 
 from ._classifier import TextClassifier
 from ._cleaner import Cleaner, Errors, shared
@@ -35,9 +33,6 @@ from ._records import Site as _Site
 from ._results import Cleaned, Paragraph, Span
 from ._templates import Template, Templates
 from ._training import CorrectedTopic, TrainedTopic, correct_topic, learn_templates, train_topic
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 __version__ = "2.0.0"
 __all__ = [

@@ -5,15 +5,14 @@ import operator
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from . import _columns
 from ._errors import RecordError
 from ._process import Exchange, Process
 
-T = TypeVar("T")
-Row = tuple[Any, ...]
-Batch = list[tuple[Any, bytes | RecordError]]
+type Row = tuple[Any, ...]
+type Batch = list[tuple[Any, bytes | RecordError]]
 
 _BATCH_TEXTS = 64
 _MAX_BATCH_BYTES = 1 << 20
@@ -28,13 +27,13 @@ class Answer:
     text: Any
     line: bytes | RecordError
 
-    def read(self, parse: Callable[[Any, bytes], T]) -> T:
+    def read[T](self, parse: Callable[[Any, bytes], T]) -> T:
         """Parses the text and its line, or raises RecordError."""
         if isinstance(self.line, RecordError):
             raise self.line
         return parse(self.text, self.line)
 
-    def read_in_batch(self, parse: Callable[[Any, bytes], T], noun: str = "article") -> T:
+    def read_in_batch[T](self, parse: Callable[[Any, bytes], T], noun: str = "article") -> T:
         """Like read, but an error names the position of the text."""
         try:
             return self.read(parse)

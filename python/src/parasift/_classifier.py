@@ -1,22 +1,17 @@
 """A text classifier that follows the conventions of scikit-learn's estimators."""
 
-from __future__ import annotations
-
 import copy
 import inspect
 import os
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any, Self
 
 from . import _arrays, _batches, _columns, _labels, _records, _saved_classes, _training
 from ._errors import not_fitted, warn
 from ._options import flags
 from ._process import Process
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 _PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl", "--all-probabilities")
 # Short texts are scored so quickly that Java would often wait for a smaller batch: 64 take a quarter longer.
@@ -92,7 +87,6 @@ class TextClassifier:
     classes_: Any
     summary_: str
 
-    _estimator_type = "classifier"  # for scikit-learn before 1.6
     _fitted: _Fitted | None = None
     # For pickles from before version 0.9.
     most_probable: bool = False

@@ -1,12 +1,10 @@
 """The client that cleans and classifies articles."""
 
-from __future__ import annotations
-
 import dataclasses
 import threading
 import uuid
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal, Self, Unpack
 
 from . import _batches, _columns, _dataset_map, _process, _records
 from ._errors import OffTopicWarning, RecordError, warn
@@ -14,10 +12,7 @@ from ._options import Options, arguments, file_times, has_topic_option, template
 from ._records import Request, Site
 from ._results import Cleaned, Paragraph
 
-if TYPE_CHECKING:
-    from typing_extensions import Self, Unpack
-
-Errors = Literal["raise", "keep"]
+type Errors = Literal["raise", "keep"]
 
 # Acquired by the first warning and never released.
 _off_topic_warning = threading.Lock()

@@ -6,7 +6,7 @@ from typing import Any
 
 from ._results import Cleaned
 
-Columns = dict[str, list[Any]]
+type Columns = dict[str, list[Any]]
 
 _TYPES = {
     "text": str,

@@ -1,7 +1,7 @@
 """The exceptions and warnings of the package."""
 
 import functools
-import inspect
+import os
 import sys
 import warnings
 
@@ -11,7 +11,7 @@ class ParasiftError(Exception):
 
 
 class JavaNotFoundError(ParasiftError):
-    """Java 17 or newer is not installed. The extra parasift[java] provides it."""
+    """Java 25 or newer is not installed. The extra parasift[java] provides it."""
 
 
 class ProcessError(ParasiftError):
@@ -50,7 +50,4 @@ def _also(base: type) -> type[NotFittedError]:
 
 def warn(message: str, category: type[ParasiftWarning] = ParasiftWarning) -> None:
     """Issues a warning that points to the code that called this package."""
-    level, frame = 1, inspect.currentframe()
-    while frame is not None and frame.f_globals.get("__package__") == __package__:
-        level, frame = level + 1, frame.f_back
-    warnings.warn(message, category, stacklevel=level)
+    warnings.warn(message, category, skip_file_prefixes=(os.path.dirname(__file__) + os.sep,))

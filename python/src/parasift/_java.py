@@ -11,9 +11,8 @@ from ._runtime import INSTALL_JAVA, find_java
 
 _JAR = Path(__file__).with_name("parasift.jar")
 _CLIENT_OPTIONS = (
-    "-XX:+IgnoreUnrecognizedVMOptions",
     "-XX:-UsePerfData",  # a killed process would leave its counters in a temporary file
-    "-Dfile.encoding=UTF-8",  # for argument files
+    "-Dfile.encoding=UTF-8",  # for argument files, even if JAVA_TOOL_OPTIONS names another encoding
 )
 _LAUNCHER_VARIABLES = ("JAVA_OPTS", "PARASIFT_JAVA_OPTS")
 _JVM_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
@@ -59,7 +58,7 @@ def _chosen_options(arguments: Sequence[str], input_bytes: int | None) -> list[s
             env=variables,
             start_new_session=True,  # Ctrl-C must not end the writing of the class cache
         )
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return []
     return os.fsdecode(answer.stdout).splitlines()
 
@@ -68,7 +67,7 @@ def _user_options(variables: Sequence[str]) -> list[str]:
     return [option for name in variables for option in os.getenv(name, "").split()]
 
 
-def start(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
+def start(command: Sequence[str], **options: Any) -> subprocess.Popen[bytes]:
     """Starts a command with unbuffered pipes for its input and output, and with further options of Popen."""
     pipe = subprocess.PIPE
     try:

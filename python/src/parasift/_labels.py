@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from . import _columns
 
-Form = Literal["single", "lists", "indicator"]
+type Form = Literal["single", "lists", "indicator"]
 
 _WORD = re.compile(r"[^\W_]+")
 _PLAIN_NAME = re.compile(r"[^\W_]+([ _-][^\W_]+)*")

@@ -105,7 +105,7 @@ class Process:
             self._stop()
             return self._send(exchange).receive(exchange)
 
-    def _send(self, exchange: Exchange) -> "_Jvm":
+    def _send(self, exchange: Exchange) -> _Jvm:
         self._sent_bytes += sum(map(len, exchange.requests))
         self._expected_bytes = max(self._expected_bytes, self._sent_bytes)
         jvm = self._running_jvm()
@@ -152,7 +152,7 @@ class Process:
         # A pool unpickles its function for every task, which must not start a JVM each time.
         return shared, (self._arguments, self._file_times, self._templates)
 
-    def _running_jvm(self) -> "_Jvm":
+    def _running_jvm(self) -> _Jvm:
         if self._jvm is not None and (self._jvm.killed or self._has_outgrown(self._jvm)):
             self._stop()
         if self._jvm is None:
@@ -163,7 +163,7 @@ class Process:
                 self._jvm = _Jvm(self._arguments, files, self._expected_bytes)
         return self._jvm
 
-    def _has_outgrown(self, jvm: "_Jvm") -> bool:
+    def _has_outgrown(self, jvm: _Jvm) -> bool:
         """Tests whether a JVM is too slow for the input, and a new one would read the same files."""
         is_too_slow = jvm.input_limit is not None and self._expected_bytes >= jvm.input_limit
         return is_too_slow and jvm.file_states == _file_states(self._arguments)
@@ -300,7 +300,7 @@ def _after_fork_in_child() -> None:
         process.reset_after_fork()
 
 
-_processes: "weakref.WeakSet[Process]" = weakref.WeakSet()
+_processes: weakref.WeakSet[Process] = weakref.WeakSet()
 # Delays forks. One during Popen would copy pipes that the child cannot find and close.
 _fork_lock = threading.RLock()
 if hasattr(os, "register_at_fork"):

@@ -16,7 +16,7 @@ from ._errors import RecordError
 from ._results import Cleaned, Paragraph, Span
 
 # A site's name, a URL, or a document's metadata with fields such as "url" and "source".
-Site = str | Mapping[str, Any]
+type Site = str | Mapping[str, Any]
 
 REQUEST_FIELD = "request"
 # Selects the entries that may name a site. The Java class Site decides among them.

@@ -10,14 +10,14 @@ from pathlib import Path
 
 from ._errors import JavaNotFoundError
 
-_MIN_VERSION = 17
+_MIN_VERSION = 25
 INSTALL_JAVA = f'install Java {_MIN_VERSION} or newer, set JAVA_HOME, or run: pip install "parasift[java]"'
 
 # Exists on every Mac. It runs the JDK that the second program reports, or offers to install one.
 _MACOS_STUB = "/usr/bin/java"
 _MACOS_JAVA_HOME = "/usr/libexec/java_home"
 _TIMEOUT_SECONDS = 10
-_QUOTED_VERSION = r'"(?:1\.)?(\d+)'  # "1.8.0_392" is 8, and "17.0.15" is 17
+_QUOTED_VERSION = r'"(?:1\.)?(\d+)'  # "1.8.0_392" is 8, and "25.0.2" is 25
 
 
 def find_java() -> str:
@@ -88,11 +88,11 @@ def _reported_version(java: str) -> int | None:
     return int(found[1]) if found else None
 
 
-def _run(*command: str) -> "subprocess.CompletedProcess[bytes] | None":
+def _run(*command: str) -> subprocess.CompletedProcess[bytes] | None:
     """Returns the output of a command, or None if it fails."""
     try:
         return subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, timeout=_TIMEOUT_SECONDS, check=True
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None

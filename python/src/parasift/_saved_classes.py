@@ -59,7 +59,7 @@ def describe(own_labels: Sequence[str], given: Classes) -> str | None:
     encoded = [_encode(label) for label in given.classes]
     if given.form != "indicator" and encoded == given.names == list(own_labels):
         return None
-    restored = map(_decode_or_name, encoded, given.names)
+    restored = map(_decode_or_name, encoded, given.names, strict=True)
     if lost := [label for label, copy in zip(given.classes, restored, strict=True) if label != copy]:
         warn(f"load will return the labels {lost} as strings, because a model file cannot store their type")
     return json.dumps({"form": given.form, "names": given.names, "classes": encoded})
@@ -83,7 +83,7 @@ def _parse(entry: Any, model: Model) -> Classes:
     forms = ("lists", "indicator") if model.multi_label else ("single",)
     if form not in forms or not set(model.labels) <= set(names):
         raise ValueError(entry)
-    classes = [_decode_or_name(label, name) for label, name in zip(encoded, names, strict=True)]
+    classes = list(map(_decode_or_name, encoded, names, strict=True))
     if not len(set(classes)) == len(set(names)) == len(names):
         raise ValueError(entry)
     pairs = zip(classes, encoded, strict=True)

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple, cast
 
-Decision = Literal["drop", "keep", "auto"]
-Match = Literal["words", "names", "prefix"]
+type Decision = Literal["drop", "keep", "auto"]
+type Match = Literal["words", "names", "prefix"]
 
 # The file has an extra apostrophe before any text that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE = re.compile("^'(?='*[\x00- ]*[-=+@\uff1d\uff0b\uff0d\uff20])")

@@ -50,7 +50,7 @@ class Model:
     encoder_folder: str | None = None
 
     @staticmethod
-    def read(file: str | os.PathLike[str]) -> "Model":
+    def read(file: str | os.PathLike[str]) -> Model:
         path = Path(file).expanduser().absolute()
         content = path.read_bytes()
         description = json.loads(_run(["inspect", str(path), "--json"]).stdout)
@@ -59,7 +59,7 @@ class Model:
         return Model(content, labels, multi_label, manifest, description.get("encoderFolder"))
 
     @staticmethod
-    def of_training(file: Path, multi_label: bool) -> "Model":
+    def of_training(file: Path, multi_label: bool) -> Model:
         """Describes a new model by the files that train wrote next to it, which saves starting Java again."""
         metrics = json.loads(file.with_suffix(".metrics.json").read_bytes())
         manifest = json.loads(file.with_suffix(".manifest.json").read_bytes())

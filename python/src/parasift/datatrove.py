@@ -1,22 +1,17 @@
 """A step for datatrove pipelines."""
 
-from __future__ import annotations
-
 import math
-from typing import TYPE_CHECKING
+from typing import Unpack
 
+from datatrove.data import Document
 from datatrove.pipeline.filters.base_filter import BaseFilter
+from datatrove.pipeline.writers.disk_base import DiskWriter
 from datatrove.utils.logging import logger
 
 from ._cleaner import Cleaner
 from ._options import Options
 from ._records import Site
 from ._results import Cleaned
-
-if TYPE_CHECKING:
-    from datatrove.data import Document
-    from datatrove.pipeline.writers.disk_base import DiskWriter
-    from typing_extensions import Unpack
 
 
 class ParasiftFilter(BaseFilter):
