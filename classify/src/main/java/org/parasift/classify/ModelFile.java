@@ -17,7 +17,7 @@ import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.recipe.Recipe;
 
 /**
- * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
+ * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/internals/model-format.md.
  * The format uses no class names or Java serialization. Every size and value is validated before use, and memory use is
  * proportional to the file size. The same model always gives the same bytes.
  *

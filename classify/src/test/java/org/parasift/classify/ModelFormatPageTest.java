@@ -31,7 +31,7 @@ import org.parasift.token.Tailoring;
 import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
 
-/** The worked examples of {@code docs/reference/model-format.md} are what the code computes. */
+/** The worked examples of {@code docs/internals/model-format.md} are what the code computes. */
 class ModelFormatPageTest {
     private static final double ROUNDED = 1e-6;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
@@ -41,7 +41,7 @@ class ModelFormatPageTest {
 
     @BeforeAll
     static void readPage() throws IOException {
-        Path page = Path.of(System.getProperty("parasift.root", ".."), "docs/reference/model-format.md");
+        Path page = Path.of(System.getProperty("parasift.root", ".."), "docs/internals/model-format.md");
         for (String line : Files.readAllLines(page)) {
             if (line.startsWith("### ")) {
                 EXAMPLES.add(new ArrayList<>());

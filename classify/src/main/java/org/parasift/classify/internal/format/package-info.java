@@ -4,7 +4,7 @@
  * <p>Start with {@code ModelContainer}, which handles the header, section tags and checksum. {@code ModelReader} and
  * {@code ModelWriter} encode values, and the classes named after sections encode the parts of a model. {@code
  * ModelReader.defer} postpones the parts of the built-in model that only some inputs need. The format is specified
- * in {@code docs/reference/model-format.md}.
+ * in {@code docs/internals/model-format.md}.
  */
 @NullMarked
 package org.parasift.classify.internal.format;

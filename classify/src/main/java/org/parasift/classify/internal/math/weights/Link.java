@@ -10,8 +10,8 @@ public enum Link {
     ONE_VS_REST,
     /**
      * Applies the logistic function to the highest of several scores, each of which supports the second of two labels.
-     * The built-in model scores boilerplate, text from unrelated articles and off-topic
-     * articles, in this order.
+     * A network has one such score, and its topic filter may add another. Old tree models score boilerplate, text from
+     * unrelated articles and off-topic articles, in this order.
      */
     EITHER;
 

@@ -8,7 +8,7 @@ import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
 
-/** Reads and writes a {@link Network}; see docs/reference/model-format.md. */
+/** Reads and writes a {@link Network}; see docs/internals/model-format.md. */
 public final class NetworkSection {
     // Limits that keep the buffers of a thread small, and every sum finite.
     public static final int MAX_WIDTH = 512;
