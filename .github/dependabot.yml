@@ -32,8 +32,6 @@ updates:
       python:
         update-types: [minor, patch]
     ignore:
-      - dependency-name: lxml
-        versions: [">=6.2"]
       - dependency-name: beautifulsoup4
         versions: [">=5"]
       - dependency-name: huggingface*hub

@@ -37,7 +37,7 @@ record Python(String executable) {
         return Stream.concat(start.stream(), Stream.of(arguments)).toList();
     }
 
-    /** Returns a name such as {@code Python 3.11.7}. */
+    /** Returns a name such as {@code Python 3.15.1}. */
     String label() throws IOException {
         return Programs.output(executable, "--version");
     }
