@@ -46,10 +46,10 @@ for model in built-in model/parasift.psm; do
     [ "$(wc -l <verdicts.csv)" -eq 3 ] || fail "classify with $model wrote $(cat verdicts.csv)"
 done
 [ "$(../sift clean Kyjiw.txt | head -n 1)" = 'Talks go on in Kyiv, the minister said on Monday.' ] || fail "clean"
-(cd "$home" && bin/parasift train docs/examples/paragraphs.csv -o "$room/paragraphs.psm") >report.txt 2>&1 ||
+(cd "$home" && bin/parasift train docs/examples/sections.csv -o "$room/sections.psm") >report.txt 2>&1 ||
     fail "the README's training command: $(cat report.txt)"
-echo 'Rain is expected tomorrow.' | ../sift predict - -m "$room/paragraphs.psm" | grep -q ',spam,' ||
-    fail "the README's model does not label the forecast as spam"
+../sift predict "$home/docs/examples/unlabelled.csv" -m "$room/sections.psm" | grep -q '^a1,.*,sport,' ||
+    fail "the README's model does not label the first text as sport"
 JAVA_TOOL_OPTIONS=-XX:+UseG1GC ../sift --version >said.txt 2>&1 || fail "with another collector: $(cat said.txt)"
 cp -R "$home" "$room/9:30"
 [ "$("$room/9:30/bin/parasift" --version)" = "$(../sift --version)" ] || fail "in a folder with a colon"
