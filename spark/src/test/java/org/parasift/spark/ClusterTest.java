@@ -233,8 +233,13 @@ class ClusterTest {
     }
 
     @Test
-    void anOlderSparkIsNamed() {
-        assertThatThrownBy(() -> ClassifyCorpus.requireVersion("3.5.5")).hasMessageContaining("expected Spark 4");
+    void onlyAnOlderSparkIsRefused() throws Exception {
+        for (String older : List.of("3.5.5", "4.0.1", "4.1.2")) {
+            assertThatThrownBy(() -> ClassifyCorpus.requireVersion(older)).hasMessageContaining("expected Spark 4.2");
+        }
+        for (String supported : List.of("4.2.0", "4.10.0", "5.0.0")) {
+            ClassifyCorpus.requireVersion(supported);
+        }
     }
 
     @Test
