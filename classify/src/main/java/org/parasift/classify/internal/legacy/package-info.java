@@ -25,7 +25,7 @@
  *       text.
  *   <li>A second stage sees the scores of all paragraphs. About 80% of a whole page is boilerplate, but only 10% to 35%
  *       of an extracted article, and the first stage cannot tell which it has.
- *   <li>Article analyses run through one megamorphic call in {@code Page}. JDK 17 otherwise compiles each of them again
+ *   <li>Article analyses run through one megamorphic call in {@code Page}. The JIT otherwise compiles each of them again
  *       into every caller.
  *   <li>Stacked inputs are out-of-fold. Word scores and the lexicon used in training have not seen the row's site or
  *       article; otherwise the trees would trust them too much.
