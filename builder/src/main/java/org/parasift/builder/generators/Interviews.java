@@ -9,7 +9,7 @@ import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Turns an English story into an interview. Its questions are worded like prompts, but each has an answer. */
 final class Interviews {
-    private static final Pattern FIRST_PERSON = Pattern.compile("\\b(I|[Mm]y|me)\\b");
+    private static final Pattern FIRST_PERSON = Pattern.compile("(?U:\\b)(I|[Mm]y|me)(?U:\\b)");
 
     private Interviews() {}
 

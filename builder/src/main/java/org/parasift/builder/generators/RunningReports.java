@@ -10,7 +10,7 @@ import org.parasift.builder.examples.SyntheticParagraph;
 
 /** Contrasts the times above the entries of a report, which are story, with those of a page and of its teasers. */
 final class RunningReports {
-    /** Matches a short line with a day and a year, in either order. Without the flag U, a boundary depends on the JDK. */
+    /** Matches a short line with a day and a year, in either order. */
     private static final Pattern DATE =
             Pattern.compile("(?=.{8,60}$).*(?U:\\b)\\d\\d?(?U:\\b).*20\\d\\d.*|20\\d\\d\\D\\d.{3,30}");
 

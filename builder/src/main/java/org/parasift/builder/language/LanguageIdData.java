@@ -37,7 +37,8 @@ public final class LanguageIdData {
     private static final String WRITTEN = "synthetic/languages.txt";
 
     /** Marks English boilerplate in an article in another language. */
-    private static final Pattern ENGLISH_WORD = Pattern.compile("(?i)\\b(the|and|with|your|you|from|this|news)\\b");
+    private static final Pattern ENGLISH_WORD =
+            Pattern.compile("(?i)(?U:\\b)(the|and|with|your|you|from|this|news)(?U:\\b)");
 
     /** Two or more capitalized words in the middle of a sentence. */
     private static final Pattern NAME = Pattern.compile("(?<=\\p{Ll} )\\p{Lu}\\p{Ll}+( \\p{Lu}\\p{Ll}+)+");

@@ -15,8 +15,8 @@ public final class Attachments {
     /** Matches the space before a picture or agency credit that follows the last sentence of a paragraph. */
     private static final Pattern BEFORE_CREDIT = Pattern.compile("""
             (?<= [\\p{Ll}\\d”"] [.!?] ) \\x20 (?= .{3,100} $ )
-            (?= [(\\[] [^()]* \\b (?i: photos? | images? | credit | getty | reuters | afp | pti | ani | ap | agencies
-                                   | reporting\\x20by | inputs ) \\b [^()]* [)\\]] \\.? $
+            (?= [(\\[] [^()]* (?U:\\b) (?i: photos? | images? | credit | getty | reuters | afp | pti | ani | ap | agencies
+                                   | reporting\\x20by | inputs ) (?U:\\b) [^()]* [)\\]] \\.? $
               | [/|—–-]? \\x20? (?i: (?: file\\x20 )? (?: photo | photograph | image | picture | pic | credit )
                                    (?: \\x20credit | \\x20source )? (?: : | \\x20by\\x20 | \\x20courtesy ) ) )
             """, Pattern.COMMENTS);

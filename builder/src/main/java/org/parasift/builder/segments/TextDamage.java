@@ -20,7 +20,7 @@ final class TextDamage {
                     Pattern.compile("(?<![^ “(])[\\p{L}\\d][\\p{L}\\d-]*+(?: [\\p{L}\\d][\\p{L}\\d-]*+){" + more + "}"))
             .toList();
 
-    private static final Pattern AFTER_ABBREVIATION = Pattern.compile("(?<=\\b\\p{Lu}\\p{Ll}{0,2}\\.) (?=\\p{L})");
+    private static final Pattern AFTER_ABBREVIATION = Pattern.compile("(?<=(?U:\\b)\\p{Lu}\\p{Ll}{0,2}\\.) (?=\\p{L})");
 
     private static final List<String> MARKUP =
             List.of("%s", "%s", "%s", "[%s](https://example.org/page)", "**%s**", "*%s*");

@@ -16,8 +16,8 @@ import org.parasift.builder.examples.WrittenTexts;
 
 /** Adds boilerplate that resembles story text to a {@link DraftArticle}, so that the model learns to drop it. */
 final class AddedBoilerplate extends DraftEditor {
-    private static final Pattern PERSONAL = Pattern.compile("\\b(I|[Ww]e|[Yy]ou|[Mm]y|[Oo]ur)\\b");
-    private static final Pattern ATTRIBUTED = Pattern.compile("\\b(said|says|told|wrote|added)\\b");
+    private static final Pattern PERSONAL = Pattern.compile("(?U:\\b)(I|[Ww]e|[Yy]ou|[Mm]y|[Oo]ur)(?U:\\b)");
+    private static final Pattern ATTRIBUTED = Pattern.compile("(?U:\\b)(said|says|told|wrote|added)(?U:\\b)");
 
     AddedBoilerplate(DraftArticle draft) {
         super(draft);

@@ -17,7 +17,7 @@ import org.parasift.builder.examples.WrittenTexts;
  * round-ups, first-person paragraphs, meaningful repeats, sub-headings, datelines and captions.
  */
 final class StoryPassages extends DraftEditor {
-    private static final Pattern FIRST_PERSON = Pattern.compile("^[^\"“”]*\\b(I|[Mm]y|me)\\b[^\"“”]*$");
+    private static final Pattern FIRST_PERSON = Pattern.compile("^[^\"“”]*(?U:\\b)(I|[Mm]y|me)(?U:\\b)[^\"“”]*$");
     private static final List<String> NOTE_MARKS = List.of("[%d]", "[%d]", "%d.", "%d", "(%d)", "[^%d]:", "%d)");
     private static final List<String> BULLETS = List.of("", "", "", "• ", "- ", "* ");
 

@@ -64,7 +64,7 @@ public final class TopicRun {
 
     /** Matches a stem at the start of a word; the two shortest, as in "warm" and "couple", only as whole words. */
     private static final Pattern KEYWORD =
-            Pattern.compile("\\b(?!(?:war|coup)(?!s?\\b))(?:" + KEYWORDS.replace(", ", "|") + ")");
+            Pattern.compile("(?U:\\b)(?!(?:war|coup)(?!s?(?U:\\b)))(?:" + KEYWORDS.replace(", ", "|") + ")");
 
     private final Model model;
     private final ArticleCleaner cleaner;

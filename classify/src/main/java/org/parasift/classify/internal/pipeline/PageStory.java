@@ -27,7 +27,8 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
     /** Longer texts are not checked for being an error page, which saves running the text model. */
     private static final int MAX_ERROR_LENGTH = 1000;
 
-    private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
+    private static final Pattern ENGLISH =
+            Pattern.compile("(?i)(?U:\\b)(the|and|of|to|that|with|has|have|our|your)(?U:\\b)");
 
     /** Selects the story of a page. */
     static PageStory of(ScoredPage page, CompiledModel model, Optional<EnglishCheck> check) {

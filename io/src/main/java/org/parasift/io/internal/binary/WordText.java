@@ -17,7 +17,7 @@ final class WordText {
     static final int OVERHEAD_BYTES = 16;
 
     private static final Pattern SYMBOL_FIELD = Pattern.compile(
-            "(?is)\\s*+SYMBOL\\s++(0x\\p{XDigit}{1,4}|\\d{1,5})\\b(?:.*?\\\\f\\s*+(\"[^\"]*+\"|\\S++))?");
+            "(?is)\\s*+SYMBOL\\s++(0x\\p{XDigit}{1,4}|\\d{1,5})(?U:\\b)(?:.*?\\\\f\\s*+(\"[^\"]*+\"|\\S++))?");
     private static final Pattern EQUATION_FIELD = Pattern.compile("(?i)\\s*+(?:EQ\\s|EMBED\\s++Equation)");
 
     private final long largestRecord;

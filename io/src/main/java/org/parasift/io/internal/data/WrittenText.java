@@ -18,7 +18,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
 
     /** Matches a backslash that a writer of escapes would have doubled, as in {@code \data}, {@code \talks} or {@code C:\news}. */
     private static final Pattern LITERAL_BACKSLASH =
-            Pattern.compile("\\\\(?:[^ntr]|$|[tr][\\p{Ll}_])|\\b[A-Za-z]:\\\\n[\\p{Ll}_]");
+            Pattern.compile("\\\\(?:[^ntr]|$|[tr][\\p{Ll}_])|(?U:\\b)[A-Za-z]:\\\\n[\\p{Ll}_]");
 
     /** Converts a cell or field to plain text; its line is used in warnings. */
     public String of(String value, long line) {

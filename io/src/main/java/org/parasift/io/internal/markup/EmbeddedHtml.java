@@ -19,7 +19,7 @@ public final class EmbeddedHtml {
             "(?i)<(/?)(p|div|section|article|h[1-6]|[uo]l|li|blockquote|figure|table|br)(?:\\s[^<>]*+|/)?>");
     private static final Pattern BRACKET =
             Pattern.compile("<(?:!--(?=[^<>]*+(?<=--)>)|/?([a-zA-Z][a-zA-Z0-9]*+)(?:\\s[^<>]*+|/)?>)?");
-    private static final Pattern NEXT_PAGE = Pattern.compile("(?i)</html>\\s*+(?=<!doctype\\s+html|<html\\b)");
+    private static final Pattern NEXT_PAGE = Pattern.compile("(?i)</html>\\s*+(?=<!doctype\\s+html|<html(?U:\\b))");
     private static final Pattern ARTICLE = Pattern.compile("(?i)\\s*+<article[\\s>]");
 
     private EmbeddedHtml() {}

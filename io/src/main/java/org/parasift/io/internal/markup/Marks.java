@@ -21,8 +21,9 @@ final class Marks {
     static final Set<String> NOTES = Set.of("xref", "fn", "note", "footnote");
 
     private static final Pattern LABEL = Pattern.compile("\\d{1,3}[a-z]?([,–-] ?\\d{1,3})*|[a-z]|[ivx]+");
-    private static final Pattern NOTE = Pattern.compile("(?i)(foot|end|side)-?note|noteref|fnref|\\b(fn|citation)\\b");
-    private static final Pattern RAISED = Pattern.compile("(?i)\\bsup(er(script)?)?\\b");
+    private static final Pattern NOTE =
+            Pattern.compile("(?i)(foot|end|side)-?note|noteref|fnref|(?U:\\b)(fn|citation)(?U:\\b)");
+    private static final Pattern RAISED = Pattern.compile("(?i)(?U:\\b)sup(er(script)?)?(?U:\\b)");
 
     private Marks() {}
 

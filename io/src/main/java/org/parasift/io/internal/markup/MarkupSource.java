@@ -36,9 +36,9 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
      * Matches a meta element or XML declaration with a charset, skipping comments and scripts. An unclosed construct extends to the
      * end of the page, so no part is searched twice.
      */
-    private static final Pattern DECLARED = Pattern.compile("(?is)<!--.*?(?:-->|\\z)|<script\\b.*?(?:</script|\\z)"
-            + "|<meta\\b[^<>]*?\\bcharset\\s*+=\\s*+[\"']?\\s*+([^\\s\"'/>;]+)"
-            + "|\\A\\s*+<\\?xml\\b[^>]*?\\bencoding\\s*+=\\s*+[\"']([^\"']+)");
+    private static final Pattern DECLARED = Pattern.compile("(?is)<!--.*?(?:-->|\\z)|<script(?U:\\b).*?(?:</script|\\z)"
+            + "|<meta(?U:\\b)[^<>]*?(?U:\\b)charset\\s*+=\\s*+[\"']?\\s*+([^\\s\"'/>;]+)"
+            + "|\\A\\s*+<\\?xml(?U:\\b)[^>]*?(?U:\\b)encoding\\s*+=\\s*+[\"']([^\"']+)");
 
     private static final int SEARCHED = 1 << 20;
     private static final byte ESCAPE = 0x1B;

@@ -7,9 +7,10 @@ final class Bylines {
     static final Pattern START = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
 
     /** A byline in other words, such as "From our correspondent" or "A. Writer, Political Editor". */
-    private static final Pattern CREDIT = Pattern.compile("(?iu)\\b(?:reported|reporting|written|edited|compiled) by\\b"
-            + "|\\b(?:[ck]orrespond[ae]nt(?:s|e|in)?|reporters?|editor|writers?)(?:$|,| (?:in|at|of|à) )"
-            + "|envoyée?s? spécia|propos recueillis|\\w@\\w|://");
+    private static final Pattern CREDIT =
+            Pattern.compile("(?iu)(?U:\\b)(?:reported|reporting|written|edited|compiled) by(?U:\\b)"
+                    + "|(?U:\\b)(?:[ck]orrespond[ae]nt(?:s|e|in)?|reporters?|editor|writers?)(?:$|,| (?:in|at|of|à) )"
+                    + "|envoyée?s? spécia|propos recueillis|\\w@\\w|://");
 
     /** A word that no name has, unlike "of", "the" or "van". */
     private static final Pattern COMMON_WORD = Pattern.compile("\\h\\p{Ll}{4}");
@@ -22,7 +23,7 @@ final class Bylines {
             Pattern.compile("(?i)\\p{L}++\\h(?:(?:the|a|any|all|no)\\h|\\p{L}++(?:[,:]|\\h(?:and|or)\\h))");
 
     private static final Pattern NEWSROOM =
-            Pattern.compile("(?i)\\b(?:staff|agencies|press|editorial|reuters|afp|ap)\\b");
+            Pattern.compile("(?i)(?U:\\b)(?:staff|agencies|press|editorial|reuters|afp|ap)(?U:\\b)");
 
     private Bylines() {}
 

@@ -12,7 +12,8 @@ import org.parasift.io.internal.markup.HtmlText;
 /** Parses the HTML of exports and writes parts of it again. */
 final class ExportHtml {
     /** These tags highlight search terms, also inside a word, which must not be divided there. */
-    private static final Pattern HIGHLIGHT = Pattern.compile("</?(?:span|font|mark)\\b(?:[^<>\"]++|\"[^\"]*+\")*+>");
+    private static final Pattern HIGHLIGHT =
+            Pattern.compile("</?(?:span|font|mark)(?U:\\b)(?:[^<>\"]++|\"[^\"]*+\")*+>");
 
     private static final Pattern PADDING = Pattern.compile("&nbsp;(?=\\s*+<(?:/p|/div|br)>)");
 

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** Recognizes the lines that several layouts have in common. */
 final class ExportLines {
     private static final Pattern COUNTER = Pattern.compile("\\D{0,15}\\d[\\d,.]*+\\D{1,12}\\d[\\d,.]*+\\D{0,15}");
-    private static final Pattern COPYRIGHT = Pattern.compile("(?i)copyright\\b|©|\\(c\\) ");
+    private static final Pattern COPYRIGHT = Pattern.compile("(?i)copyright(?U:\\b)|©|\\(c\\) ");
     private static final Pattern FIELD = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\h/()'’-]{0,39}[:：](?!//)");
     private static final Pattern SENTENCE_END = Pattern.compile("(?:[\\p{Ll}\\p{Lo}]{2}[.!?]|[。！？])[\"'”“’»」]?$");
 

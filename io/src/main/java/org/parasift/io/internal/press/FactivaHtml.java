@@ -16,13 +16,13 @@ import org.jsoup.select.Elements;
  */
 final class FactivaHtml {
     static final String PARAGRAPH = "articleParagraph";
-    private static final String ARTICLE = "div.article[class~=\\b[a-zA-Z-]{2,5}Article\\b]";
-    private static final String HEADLINE = "#hd, [class~=\\b[a-zA-Z-]{2,5}Headline\\b]";
+    private static final String ARTICLE = "div.article[class~=(?U:\\b)[a-zA-Z-]{2,5}Article(?U:\\b)]";
+    private static final String HEADLINE = "#hd, [class~=(?U:\\b)[a-zA-Z-]{2,5}Headline(?U:\\b)]";
 
     private static final Pattern START = Pattern.compile("(?=<div class=[\"']article [a-zA-Z-]{2,5}Article[\"'])");
 
     /** The column of results on Factiva's own page. */
-    private static final Pattern OWN_PAGE = Pattern.compile("id=[\"']?contentLeft\\b");
+    private static final Pattern OWN_PAGE = Pattern.compile("id=[\"']?contentLeft(?U:\\b)");
 
     private static final Pattern ACCESSION_NUMBER = Pattern.compile(ExportMarkers.ACCESSION_NUMBER);
 

@@ -18,7 +18,7 @@ final class NexisHeader {
     static final Pattern HEADLINE = Pattern.compile("HEADLINE:");
 
     private static final Pattern BODY = Pattern.compile("(?:BODY|TEXT):");
-    private static final Pattern DISTRIBUTOR = Pattern.compile("(?i)(?:distributed|provided) by\\b");
+    private static final Pattern DISTRIBUTOR = Pattern.compile("(?i)(?:distributed|provided) by(?U:\\b)");
 
     private static final Pattern EDITION = Pattern.compile("(?iu)(?:\\S+ ){0,3}(?:[eé]dition|ausgabe)(?: \\d+)?;?");
     private static final Pattern CORRECTED = Pattern.compile("(?i)correction appended");

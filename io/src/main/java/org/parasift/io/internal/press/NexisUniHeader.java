@@ -24,10 +24,10 @@ record NexisUniHeader(
     /** The length in any language. Nexis puts a no-break space after a label. */
     private static final Pattern LENGTH = Pattern.compile("[^:：]{1,20}[:：]\u00A0\\d[\\d,.]*+\\h?\\p{L}{1,12}");
 
-    private static final Pattern CREDIT =
-            Pattern.compile("(?i)(?:copyright|©|\\(c\\))\\W{0,5}(?:\\(c\\)\\h)?\\d{4}|(?:distributed|provided) by\\b");
+    private static final Pattern CREDIT = Pattern.compile(
+            "(?i)(?:copyright|©|\\(c\\))\\W{0,5}(?:\\(c\\)\\h)?\\d{4}|(?:distributed|provided) by(?U:\\b)");
 
-    private static final Pattern COLLECTION = Pattern.compile("(?i)WebNews\\b.*|.{0,30}\\bBlogs");
+    private static final Pattern COLLECTION = Pattern.compile("(?i)WebNews(?U:\\b).*|.{0,30}(?U:\\b)Blogs");
     private static final Pattern ADDRESS = Pattern.compile("https?://\\S++");
     private static final Pattern REVISION = Pattern.compile("(?i)correction|updated");
 

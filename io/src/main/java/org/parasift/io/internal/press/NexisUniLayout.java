@@ -24,7 +24,7 @@ final class NexisUniLayout {
 
     /** The header's lines that may end as a sentence does: the author's biography and the rest of the copyright. */
     private static final Pattern CREDIT = Pattern.compile("(?i)(?:byline|aut(?:h?or|eur|ore)|作者|署名|저자)\\h?[:：]"
-            + "|all rights|alle rechte|tous droits|(?:distributed|provided) by\\b");
+            + "|all rights|alle rechte|tous droits|(?:distributed|provided) by(?U:\\b)");
 
     private static final int MAX_LABEL_LENGTH = 40;
 

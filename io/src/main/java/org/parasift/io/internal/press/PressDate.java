@@ -50,7 +50,8 @@ final class PressDate {
     private static final String MONTH_NAME = "(?<!\\p{L})(?<month>\\p{L}{3,12})\\.?";
 
     /** Excludes the end of a number, and of a range such as "3-9 March". */
-    private static final String START = "(?<!\\d)(?<!\\b\\d{1,2}[-–/.])(?<!\\d\\.[-–/])(?<!\\b\\d{1,2} [-–] )";
+    private static final String START =
+            "(?<!\\d)(?<!(?U:\\b)\\d{1,2}[-–/.])(?<!\\d\\.[-–/])(?<!(?U:\\b)\\d{1,2} [-–] )";
 
     private static final List<Pattern> FORMS = Stream.of(
                     YEAR + " ?[-/.年년] ?" + MONTH + " ?[-/.月월] ?" + DAY, // 2031-03-04, 2031年3月4日

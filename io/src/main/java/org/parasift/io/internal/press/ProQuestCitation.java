@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class ProQuestCitation {
     /** The place or date after the source, as in "The Courier ; London [London]. 3 Nov 2031: 4." */
     private static final Pattern AFTER_SOURCE =
-            Pattern.compile("(?:;| \\[| ,|[.,]? \\(?(?:\\d\\d? )?\\p{L}{3,4} (?:\\d\\d?, )?\\d{4}\\b).*");
+            Pattern.compile("(?:;| \\[| ,|[.,]? \\(?(?:\\d\\d? )?\\p{L}{3,4} (?:\\d\\d?, )?\\d{4}(?U:\\b)).*");
 
     private static final Pattern INFO = Pattern.compile("Publication info");
     private static final Pattern SOURCE = publicationLabel("t[ií]t|名称|名稱|标题|標題|タイトル|제목");

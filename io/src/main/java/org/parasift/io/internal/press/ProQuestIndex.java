@@ -16,7 +16,7 @@ final class ProQuestIndex {
             + "|(?:Narrow|Broad) subject|Event|Alternate title|Publication (?:title|year|date)|ProQuest document ID):");
 
     /** The lines at the end of a text that look like fields. */
-    private static final Pattern CAPTION = Pattern.compile("(?i)(?:caption|credit|illustration|photo)\\b");
+    private static final Pattern CAPTION = Pattern.compile("(?i)(?:caption|credit|illustration|photo)(?U:\\b)");
 
     private static final Pattern TITLE = Pattern.compile("(?:Title|Titel|Titre|Título|Titolo|Tytuł)\\h?:");
     private static final Pattern SUBHEADING = Pattern.compile("[:;].*");

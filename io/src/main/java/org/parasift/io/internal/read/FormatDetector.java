@@ -27,7 +27,7 @@ final class FormatDetector {
     /** The number of bytes examined. */
     static final int HEAD = 1 << 13;
 
-    private static final Pattern PAGE = Pattern.compile("(?is)<(!doctype\\s+html|html)\\b.*");
+    private static final Pattern PAGE = Pattern.compile("(?is)<(!doctype\\s+html|html)(?U:\\b).*");
 
     private static final Pattern PART_OF_PAGE = Pattern.compile(
             "(?is)<(head|body|title|meta|link|script|style|div|p|h[1-6]|article|section|main|header|table|ul|ol|span|a|b|strong"
@@ -35,7 +35,7 @@ final class FormatDetector {
 
     /** An article whose first child could not be there in HTML. */
     private static final Pattern XML_ARTICLE =
-            Pattern.compile("(?i)<article\\b[^<>]*+>\\s*+<(?:title|headline|body|text|content|id|url|date)[\\s>]");
+            Pattern.compile("(?i)<article(?U:\\b)[^<>]*+>\\s*+<(?:title|headline|body|text|content|id|url|date)[\\s>]");
 
     private static final Pattern XML = Pattern.compile(
             "(?s)<(!DOCTYPE\\s+[a-zA-Z_]|[a-zA-Z_][\\w.:-]*(\\s+[\\w.:-]+\\s*=\\s*(\"[^\"]*\"|'[^']*'))*\\s*>).*");

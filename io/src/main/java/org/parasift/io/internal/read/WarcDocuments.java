@@ -24,7 +24,7 @@ import org.parasift.io.internal.document.ReadSettings;
  * that are not pages are skipped. A page that cannot be read becomes a failed record.
  */
 final class WarcDocuments extends DocumentReader {
-    private static final Pattern CHARSET = Pattern.compile("(?i)\\bcharset\\s*=\\s*[\"']?\\s*([^\\s\"';,]+)");
+    private static final Pattern CHARSET = Pattern.compile("(?i)(?U:\\b)charset\\s*=\\s*[\"']?\\s*([^\\s\"';,]+)");
 
     private final WarcRecords records;
 

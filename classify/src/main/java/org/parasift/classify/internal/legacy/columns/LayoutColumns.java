@@ -53,9 +53,9 @@ public final class LayoutColumns {
                     + "|(?:join the|what (?:our )?readers) \\w+|(?:like\\W+|log in to |leave a )?reply(?:\\W+(?:share|report|like))*\\W*|(?:\\S+ ){1,3}(?:says|wrote):)",
             List.of("comment", "respons", "repl", "discussion", "thoughts", "join the", "readers ", "says:", "wrote:"));
     private static final Pattern TIMESTAMP = Pattern.compile("(?i)\\W?(?:[\\w ,(]{0,28}?\\d{1,2}[:.]\\d\\d"
-            + "(?: ?[ap]\\.?m\\b\\.?)?(?: (?-i:[A-Z]{2,4})\\b| local time)?|(?:update|latest|breaking)[\\w ,(]{0,24}(?=\\)?:))"
+            + "(?: ?[ap]\\.?m(?U:\\b)\\.?)?(?: (?-i:[A-Z]{2,4})(?U:\\b)| local time)?|(?:update|latest|breaking)[\\w ,(]{0,24}(?=\\)?:))"
             + "[\\])]?(?: ?[:.|–—-])? (?=(?-i:[\\p{Lu}\"“]).{10})");
-    private static final Pattern ATTRIBUTION = Pattern.compile("\\b(?:said|says|according to)\\b");
+    private static final Pattern ATTRIBUTION = Pattern.compile("(?U:\\b)(?:said|says|according to)(?U:\\b)");
     private static final Pattern NUMBER = Pattern.compile("[-+−]?[$€£]?\\d[\\d.,]*+ ?(?:%|\\p{L}{1,8})?");
 
     /** A timestamp has a colon, or a period after a digit, in this many characters. */

@@ -12,8 +12,8 @@ final class Attributions {
     private static final Pattern ATTRIBUTION = Pattern.compile("(?i)(?:\\S+ ){1,3}(?:says|wrote):");
 
     /** A reader's name does not start with one of these words. */
-    private static final Pattern NOT_A_NAME =
-            Pattern.compile("(?i)(?:the|an?|he|she|it|they|one|another|his|her|its|their|this|that|mrs?|ms|dr)\\b");
+    private static final Pattern NOT_A_NAME = Pattern.compile(
+            "(?i)(?:the|an?|he|she|it|they|one|another|his|her|its|their|this|that|mrs?|ms|dr)(?U:\\b)");
 
     private static final Pattern NAME = Pattern.compile("\\p{Lu}[\\p{L}-]++");
 

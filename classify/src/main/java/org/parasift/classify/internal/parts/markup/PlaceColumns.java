@@ -41,8 +41,8 @@ public final class PlaceColumns {
 
     /** Headings under which a text continues with items of its own, rather than with links to other stories. */
     private static final GuardedPattern OWN_SECTION = new GuardedPattern(
-            "(?i)\\b(?:(?:end ?|foot)?notes|references|briefs?|briefly|elsewhere|meanwhile|round-?ups?|digest|radar"
-                    + "|other (?:news|developments|headlines)|what else|around the|also (?:today|this|in the)|quick)\\b",
+            "(?i)(?U:\\b)(?:(?:end ?|foot)?notes|references|briefs?|briefly|elsewhere|meanwhile|round-?ups?|digest|radar"
+                    + "|other (?:news|developments|headlines)|what else|around the|also (?:today|this|in the)|quick)(?U:\\b)",
             List.of("notes references brief else meanwhile round digest radar other also quick".split(" ", -1)));
 
     private final UsedColumns used;

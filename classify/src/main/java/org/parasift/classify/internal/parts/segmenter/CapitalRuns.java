@@ -41,13 +41,13 @@ final class CapitalRuns {
 
     /** The numbering of a section, as in a treaty or a communiqué. */
     private static final Pattern NUMBERED = Pattern.compile(
-            "(?:[IVX]+|[A-H]|\\d{1,2}(?:\\.\\d{1,2})?)[.)] |(?:ANNEX|ARTICLE|CHAPTER|PART|SECTION) (?:\\d+|[IVX]+)\\b");
+            "(?:[IVX]+|[A-H]|\\d{1,2}(?:\\.\\d{1,2})?)[.)] |(?:ANNEX|ARTICLE|CHAPTER|PART|SECTION) (?:\\d+|[IVX]+)(?U:\\b)");
 
     /** A short word before a name or a title may be an acronym, as in {@code NATO Secretary}. None precedes a function word. */
     private static final Pattern ACRONYM_BEFORE_NAME = Pattern.compile("[A-Z]{2,5} (?!(?:"
             + "The|An|This|That|These|Those|Some|Many|Both|He|She|It|We|They|There|His|Her|Its|Their|"
             + "And|But|However|If|When|While|Though|Although|As|After|At|By|During|For|In|On|Since|With"
-            + ")\\b)[A-Z][a-z]");
+            + ")(?U:\\b))[A-Z][a-z]");
 
     private static final String OPENING_MARKS = "\"“'‘";
     private static final String LAST_SIGNS = "\"”'’%?";

@@ -84,7 +84,8 @@ enum Wordlist {
     Matcher matcher(String text) {
         Pattern pattern = compiled;
         if (pattern == null) {
-            String expression = expression(name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            String expression = expression(name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .replace("\\b", "(?U:\\b)");
             pattern =
                     Pattern.compile(match == Match.WHOLE_WORDS ? "(?:^| )(?:" + expression + ")(?![^ '])" : expression);
             compiled = pattern;

@@ -54,7 +54,7 @@ final class LinePatterns {
     }
 
     private static final Pattern LEADS_AWAY =
-            Pattern.compile("(?i)(?:(?:read|learn) more|continue reading|click here|also read)\\b.{9,}[^:]");
+            Pattern.compile("(?i)(?:(?:read|learn) more|continue reading|click here|also read)(?U:\\b).{9,}[^:]");
     private static final List<String> LEADS_AWAY_OPENINGS = phrases("read, learn, continue, click, also");
 
     private static final Pattern PICTURE = Pattern.compile("(?i)(?:(?:photo |image )?courtesy (?:of|by)"
@@ -65,8 +65,8 @@ final class LinePatterns {
     private static final Pattern NOTE = Pattern.compile("(?i)(?:editor['’]?s?['’]? note"
             + "|(?:correction|clarification)(?= ?[,(:–—-]|$)"
             + "|an earlier version of this (?:story|article|post|piece|report|essay|interview|column)"
-            + "|this (?:story|article|post|piece|report|essay|interview|column|leader)\\b.{0,60}"
-            + "\\b(?:updated|corrected|amended|edited|(?:first|originally) (?:published|appeared)))\\b");
+            + "|this (?:story|article|post|piece|report|essay|interview|column|leader)(?U:\\b).{0,60}"
+            + "(?U:\\b)(?:updated|corrected|amended|edited|(?:first|originally) (?:published|appeared)))(?U:\\b)");
 
     private static final List<String> NOTE_OPENINGS = phrases("editor, correction, clarification, an earlier, this");
     private static final List<String> AGENCIES = phrases("""
@@ -83,8 +83,8 @@ final class LinePatterns {
             new GuardedPattern("[a-z.)] [^.]{3,40}/" + AGENCY + "$", AGENCIES);
     private static final Pattern AUTHOR = Pattern.compile("(?:\\p{Lu}[\\p{L}’'.-]+ ){2,4}(?:is|was|has been)"
             + " (?:an? |the |CEO|founder|director|editor|chair|president|co-founder|professor).{0,90}"
-            + "\\b(?:reporter|correspondent|journalist|editor|columnist|fellow|professor|lecturer|writer|author|analyst|researcher"
-            + "|producer|contributor|director|CEO|founder|chair|student|historian|attorney|lawyer)s?\\b");
+            + "(?U:\\b)(?:reporter|correspondent|journalist|editor|columnist|fellow|professor|lecturer|writer|author|analyst|researcher"
+            + "|producer|contributor|director|CEO|founder|chair|student|historian|attorney|lawyer)s?(?U:\\b)");
 
     private static final Pattern POST_DATE =
             Pattern.compile("[-–—] .{2,60}\\(@\\w+\\) (?:on )?[A-Z][a-z]+ \\d+, \\d{4}$");

@@ -85,7 +85,7 @@ final class Intermediaries {
               | / (?: \\d{1,14} (?: [a-z]{2}_ | \\* )? | newest | oldest ) /  # /web/2024id_/a.example
               | [?&] (?:url|u) =                                            # /translate?u=a.example
             )
-            (?! [^/.]+ \\. (?: s?html? | php | aspx? | pdf | txt | xml ) \\b )  # not a file name
+            (?! [^/.]+ \\. (?: s?html? | php | aspx? | pdf | txt | xml ) (?U:\\b) )  # not a file name
             ( [\\p{L}\\p{N}_-]+ \\. [\\p{L}\\p{N}_.-]* \\p{L} [\\p{L}\\p{N}-]* ) (?: :\\d+ )? ( [/?] .* | )
             """, Pattern.COMMENTS | Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
