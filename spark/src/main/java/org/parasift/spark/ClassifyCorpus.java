@@ -313,7 +313,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     static void requireVersion(String version) throws IOException {
         if (version.matches("([0-3]|4\\.[01])\\..*")) {
-            throw new IOException("Spark " + version + " is not supported (expected Spark 4.2 or newer with Scala 2.13)");
+            throw new IOException(
+                    "Spark " + version + " is not supported (expected Spark 4.2 or newer with Scala 2.13)");
         }
     }
 }
