@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.Model;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Prediction;
@@ -77,10 +76,10 @@ final class ArticleComparison {
         this.heldOut = heldOut;
         this.bySite = bySite;
         this.options = options;
-        Model base = tuned.base().model();
+        DecisionPolicy policy = tuned.base().model().policy();
         List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
-        this.ofBase = decisions(base, rows);
-        this.ofBaseOnAnyTopic = base.judgesSubject() ? decisions(base.anySubject(), rows) : ofBase;
+        this.ofBase = decisions(tuned.ofBase().of(rows), policy);
+        this.ofBaseOnAnyTopic = decisions(tuned.ofBase().onAnyTopic(rows), policy);
     }
 
     /** Selects a model. The base model is listed under the given name, and cannot be selected. */
@@ -168,10 +167,6 @@ final class ArticleComparison {
         return heldOut.lead() <= -VISIBLE
                 ? "its spam F1 is higher than from scratch"
                 : "training from scratch is not clearly better";
-    }
-
-    private static Optional<Decisions> decisions(Model model, List<Example> rows) {
-        return decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
     }
 
     private static Optional<Decisions> decisions(List<Prediction> rows, DecisionPolicy policy) {

@@ -30,6 +30,7 @@ final class ArticleFit {
     private final Corpus corpus;
     private final long seed;
     private final FineTuner tuner;
+    private final BasePredictions ofBase;
 
     /** The ids of the articles that trained the base model, in order. */
     private final Set<String> known;
@@ -44,6 +45,7 @@ final class ArticleFit {
         this.corpus = corpus;
         this.seed = seed;
         this.tuner = new FineTuner(base.model(), seed);
+        this.ofBase = new BasePredictions(base.model());
         this.known = new LinkedHashSet<>(TrainedOn.leaked(ParagraphClassifier.of(base.model()), corpus));
         this.knowsAllArticles = corpus.counted().stream().allMatch(this::isKnown);
         this.model = tuner.fit(corpus, leftOut::add);
@@ -51,6 +53,10 @@ final class ArticleFit {
 
     StartingModel base() {
         return base;
+    }
+
+    BasePredictions ofBase() {
+        return ofBase;
     }
 
     Corpus corpus() {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
@@ -23,7 +22,6 @@ import org.parasift.train.internal.route.ArticleComparison.HeldOut;
 import org.parasift.train.internal.route.Objections.Change;
 import org.parasift.train.internal.scratch.LinearTraining;
 import org.parasift.train.internal.tuning.LabelOptions;
-import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Fine-tunes on articles. It cross-validates the fine-tuned model and one from scratch on the same folds, and {@link
@@ -110,21 +108,18 @@ final class ArticleTuningRoute implements Route {
         List<String> labels = corpus.labels();
         Objections objections =
                 new Objections(base.name(), data.labels(), SamplingUnits.of(corpus, options.bySite()), options.seed());
-        Optional<String> reversed =
-                objections.reversedLabels(Fold.decided(base.model().anySubject(), labels, corpus.counted())
-                        .predictions());
+        Optional<String> reversed = objections.reversedLabels(tuned.ofBase().onAnyTopic(corpus.counted()));
         if (reversed.isPresent() || tuned.knowsAllArticles()) {
             return reversed;
         }
         List<Prediction> ofBase = new ArrayList<>();
         for (Fold fold : folds) {
-            Model alike = fold.model()
-                    .map(own -> TopicSetting.like(own, base.model()))
-                    .orElseGet(base.model()::anySubject);
             List<Example> rows = tuned.scorable(fold.predictions()).stream()
                     .map(Prediction::example)
                     .toList();
-            ofBase.addAll(Fold.decided(alike, labels, rows).predictions());
+            ofBase.addAll(fold.model()
+                    .map(own -> tuned.ofBase().withFilterOf(own, rows))
+                    .orElseGet(() -> tuned.ofBase().onAnyTopic(rows)));
         }
         return objections.worseOnArticles(new Change(
                 ofBase,
