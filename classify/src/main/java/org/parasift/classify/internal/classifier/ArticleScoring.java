@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
@@ -257,6 +258,15 @@ public final class ArticleScoring {
     /** Returns the inputs of the model for single texts, unless it does not score this article. */
     public Optional<SingleTextRow> singleTextRow() {
         return analyzers.use(analyzer -> SingleTextPass.row(table(analyzer)));
+    }
+
+    /** Passes on the analysis of the whole text, without regard to markup or an export's header. It is valid during the call. */
+    void readTextTable(Consumer<UnitTable> reader) {
+        analyzers.use(analyzer -> {
+            UnitTable table = analyzer.analyze(article(), settings);
+            reader.accept(table);
+            return table;
+        });
     }
 
     /** Analyzes the body even if it is cached, so that benchmarks measure every call. Only {@link #anyTopic()} reuses scores. */

@@ -30,9 +30,11 @@ public interface FineTuningInputs {
      * @param into receives each paragraph in order
      */
     static void extract(ArticleScoring scoring, FineTuningInputs into) {
+        scoring.readTextTable(table -> extract(table, scoring.model().pipeline(), into));
+    }
+
+    private static void extract(UnitTable table, Pipeline pipeline, FineTuningInputs into) {
         FeatureBuffer features = new FeatureBuffer();
-        Pipeline pipeline = scoring.model().pipeline();
-        UnitTable table = pipeline.analyzer().analyze(scoring.article(), scoring.settings());
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();
             if (scores.scorer() instanceof UnrelatedScorer || scores.scorer() instanceof SingleTextScorer) {

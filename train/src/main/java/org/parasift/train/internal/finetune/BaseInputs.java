@@ -14,10 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.parasift.classify.Model;
-import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
@@ -34,26 +35,37 @@ final class BaseInputs {
 
     private record Source(Article article, String site, Example.Metadata metadata) {}
 
-    /** The base model's inputs by paragraph, omitting unsupported languages. */
-    record Extracted(Map<Integer, TrainingRow.Input> inputs) {}
+    /**
+     * What the base model finds in an article.
+     *
+     * @param inputs the inputs of the correction by paragraph, omitting unsupported languages
+     * @param tunable what the pass for unrelated paragraphs reads before any correction
+     */
+    record Extracted(Map<Integer, TrainingRow.Input> inputs, List<TunableParagraph> tunable) {}
 
-    BaseInputs(Model base) {
-        this.base = base;
-        Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
-        this.anyTopic = ArticleClassifier.of(withoutTemplates.anySubject());
+    BaseInputs(ArticleClassifier base) {
+        this.base = base.model();
+        this.anyTopic = base.anyTopic();
     }
 
     /** Scores the article of some rows, once per instance. */
     Extracted extract(List<Example> article) {
         Example first = article.get(0);
         Source source = new Source(first.article(), first.site(), first.metadata());
-        return cache.computeIfAbsent(source, absent -> extractUncached(first));
+        return cache.computeIfAbsent(source, absent -> {
+            ArticleScoring scoring = anyTopic.score(first.input());
+            return new Extracted(inputs(scoring), scoring.tunable());
+        });
     }
 
-    /** Scores the article of a row that will not be needed again. */
+    /** Extracts only the inputs of the correction, for an article that will not be needed again. */
     Extracted extractUncached(Example first) {
+        return new Extracted(inputs(anyTopic.score(first.input())), List.of());
+    }
+
+    private static Map<Integer, TrainingRow.Input> inputs(ArticleScoring scoring) {
         Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
-        FineTuningInputs.extract(anyTopic.score(first.input()), (paragraph, score, features, sparse) -> {
+        FineTuningInputs.extract(scoring, (paragraph, score, features, sparse) -> {
             long[] keys =
                     IntStream.range(0, features.size()).mapToLong(features::key).toArray();
             float[] values = new float[sparse];
@@ -62,7 +74,7 @@ final class BaseInputs {
             }
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
-        return new Extracted(inputs);
+        return inputs;
     }
 
     /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */

@@ -125,7 +125,10 @@ public final class FineTuner {
         return steps.labels.named(fit(standard(rows), OptionalDouble.empty(), false, leftOut -> {}));
     }
 
-    /** Fits a model for scoring in half the time, with a given drop threshold where it would otherwise select one. */
+    /**
+     * Fits one fold of a cross-validation, without analyzing its articles again. It uses the given drop threshold where it
+     * would otherwise select one, and teaches the pass for unrelated paragraphs from the base model's analysis.
+     */
     public Model fit(List<Example> rows, double dropThreshold) {
         return steps.labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
     }
@@ -168,14 +171,16 @@ public final class FineTuner {
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - steps.known.copies(taught).size();
         CorrectionFit fit = steps.correction(newArticles);
-        Model corrected = steps.corrected(model, paragraphs, fit, newArticles, dropThreshold);
+        TuningSteps.Corrected corrected = steps.corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story =
                 TuningSteps.texts(teaching.stream().flatMap(List::stream).toList(), false);
-        corrected = ModelImpl.of(corrected).withTaughtSpam(List.of(), story);
+        model = ModelImpl.of(corrected.model()).withTaughtSpam(List.of(), story);
+        UnrelatedFit.Reader reader =
+                dropThreshold.isPresent() ? steps.fromBase(corrected) : UnrelatedFit.Reader.of(model);
         return steps.forPages(
                 TuningSteps.withUnrelatedPass(
-                        corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
+                        model, teaching, reader, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
                 teaching);
     }
 

@@ -67,9 +67,11 @@ public final class TableTuner {
     public Model fit(Corpus corpus, Consumer<Example> leftOut) {
         Model model = start(0);
         if (!texts.isEmpty()) {
+            model = corrected(paragraphs, texts.size());
             model = TuningSteps.withUnrelatedPass(
-                    corrected(paragraphs, texts.size()),
+                    model,
                     articles.rows(),
+                    UnrelatedFit.Reader.of(model),
                     correction().leftOut(paragraphs),
                     UnrelatedFit.STORY_FLOOR_OF_TABLE,
                     leftOut);
@@ -116,7 +118,7 @@ public final class TableTuner {
     /** The layout of the articles is arbitrary, so they teach only words, and cannot select a threshold. */
     private Model corrected(List<TrainingRow> rows, int labelled) {
         OptionalDouble drop = OptionalDouble.of(steps.base.policy().drop());
-        return steps.corrected(start(labelled), rows, correction(), 0, drop);
+        return steps.corrected(start(labelled), rows, correction(), 0, drop).model();
     }
 
     private CorrectionFit correction() {

@@ -9,8 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.Model;
-import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.ArticleScoring;
@@ -53,8 +51,8 @@ final class TopicLabels {
     /** What the base model finds in an article. {@code spared} has the paragraphs that stay although the filter drops it. */
     private record Reading(Optional<TopicEvidence> evidence, Set<Integer> spared, boolean hasStory) {}
 
-    TopicLabels(Model base) {
-        this.classifier = ArticleClassifier.of(base.withTemplates(SiteTemplates.NONE));
+    TopicLabels(ArticleClassifier base) {
+        this.classifier = base;
     }
 
     /** Gives a row with a label on its whole article one of the labels of paragraphs. */

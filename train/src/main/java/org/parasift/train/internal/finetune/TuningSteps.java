@@ -7,8 +7,12 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.train.corpus.Corpus;
@@ -46,8 +50,12 @@ final class TuningSteps {
     TuningSteps(Model start) {
         this.labels = CleaningLabels.of(start);
         this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
-        this.inputs = new BaseInputs(base);
-        this.topicLabels = new TopicLabels(base);
+        // With one classifier, the inputs of an article reuse the analysis that found its topic. Templates would hide
+        // the
+        // scores to correct.
+        ArticleClassifier classifier = ArticleClassifier.of(base.withTemplates(SiteTemplates.NONE));
+        this.inputs = new BaseInputs(classifier);
+        this.topicLabels = new TopicLabels(classifier);
         this.topicFit = new TopicFit(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
         this.penalty = new WordPenalty(base.pipeline().extractor());
@@ -106,8 +114,11 @@ final class TuningSteps {
         return new CorrectionFit(newArticles, base.calibration(), penalty);
     }
 
+    /** A model with a correction, and the fit that it was made from. */
+    record Corrected(Model model, CorrectionFit fit, CorrectionFit.Result fitted) {}
+
     /** Adds the correction and its drop threshold to a model. */
-    Model corrected(
+    Corrected corrected(
             Model model, List<TrainingRow> rows, CorrectionFit fit, int newArticles, OptionalDouble dropThreshold) {
         CorrectionFit.Result fitted = fit.of(rows);
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
@@ -123,20 +134,40 @@ final class TuningSteps {
         }
         Model tuned =
                 ModelImpl.of(model).fineTuned(fitted.tuning()).orElseThrow().withManifest(manifest);
-        return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
+        return new Corrected(drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop), fit, fitted);
+    }
+
+    /**
+     * Approximates what a corrected model reads, without analyzing an article again: the paragraphs that the base model
+     * keeps, except those that the correction removes.
+     */
+    UnrelatedFit.Reader fromBase(Corrected corrected) {
+        ToDoubleFunction<TrainingRow.Input> scorer = corrected.fitted.scorer();
+        double drop = corrected.model.policy().drop();
+        return article -> {
+            Extracted extracted = inputs.extract(article);
+            Predicate<Integer> isRemoved = line -> {
+                TrainingRow.Input input = extracted.inputs().get(line);
+                return input != null && corrected.fit.probability(scorer.applyAsDouble(input)) >= drop;
+            };
+            return extracted.tunable().stream()
+                    .filter(paragraph -> !paragraph.lines().stream().allMatch(isRemoved))
+                    .toList();
+        };
     }
 
     /** Teaches a model's pass for unrelated paragraphs, if any, and reports the labels that neither fit has used. */
     static Model withUnrelatedPass(
             Model model,
             List<List<Example>> articles,
+            UnrelatedFit.Reader reader,
             List<Example> uncorrected,
             double storyFloor,
             Consumer<Example> leftOut) {
         Model tuned = model;
         List<Example> unused = uncorrected;
         if (ModelImpl.of(model).removesUnrelated()) {
-            UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
+            UnrelatedFit fit = new UnrelatedFit(model, articles, reader, storyFloor);
             tuned = fit.fit();
             unused = uncorrected.stream().filter(fit::leavesOut).toList();
         }

@@ -70,26 +70,36 @@ final class UnrelatedFit {
     /** A paragraph and the labels of its lines. It is spam only if all of them are. */
     private record Row(TunableParagraph paragraph, List<Example> labels, boolean isSpam) {}
 
-    /** Scores the labelled rows of each article with a model that has the pass. */
-    UnrelatedFit(Model model, List<List<Example>> articles, double storyFloor) {
+    /** Finds the paragraphs that the pass reads in an article. Thread-safe. */
+    @FunctionalInterface
+    interface Reader {
+        List<TunableParagraph> read(List<Example> article);
+
+        /** Returns a reader that analyzes each article with a model. */
+        static Reader of(Model model) {
+            ArticleClassifier classifier =
+                    ArticleClassifier.of(model.withTemplates(SiteTemplates.NONE).anySubject());
+            return article -> classifier.score(article.getFirst().input()).tunable();
+        }
+    }
+
+    /** Reads the labelled rows of each article, for a model that has the pass. */
+    UnrelatedFit(Model model, List<List<Example>> articles, Reader reader, double storyFloor) {
         this.storyFloor = storyFloor;
         this.model = model;
         this.threshold =
                 StrictMath.log(model.policy().drop() / (1 - model.policy().drop()));
-        ArticleClassifier classifier =
-                ArticleClassifier.of(model.withTemplates(SiteTemplates.NONE).anySubject());
         articles.parallelStream()
-                .map(labels -> rows(classifier, labels))
+                .map(labels -> rows(reader.read(labels), labels))
                 .toList()
                 .forEach(this::addArticle);
     }
 
-    private static List<Row> rows(ArticleClassifier classifier, List<Example> labels) {
-        Example first = labels.get(0);
+    private static List<Row> rows(List<TunableParagraph> paragraphs, List<Example> labels) {
         Map<Integer, Example> byLine =
                 labels.stream().collect(Collectors.toMap(Example::paragraph, row -> row, (one, other) -> one));
         List<Row> rows = new ArrayList<>();
-        for (TunableParagraph paragraph : classifier.score(first.input()).tunable()) {
+        for (TunableParagraph paragraph : paragraphs) {
             List<Example> own = paragraph.lines().stream()
                     .map(byLine::get)
                     .filter(Objects::nonNull)

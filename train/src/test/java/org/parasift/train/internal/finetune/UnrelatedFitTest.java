@@ -95,6 +95,16 @@ class UnrelatedFitTest {
     }
 
     @Test
+    void aFoldCleansAnUnseenArticleLikeTheFullFit() {
+        FineTuner tuner = new FineTuner(BASE, 1);
+        Model full = tuner.fit(labels());
+        Model fold = tuner.fit(labels(), full.policy().drop());
+        Article unseen = article(LABELLED);
+        assertThat(new LabelAgreement(fold, labels()).unfollowed()).isEmpty();
+        assertThat(clean(fold, unseen)).isEqualTo(clean(full, unseen)).isNotEqualTo(clean(BASE, unseen));
+    }
+
+    @Test
     void aProtectedParagraphIsKeptDespiteALowThreshold() {
         List<String> lines = new ArrayList<>(IntStream.range(0, RECIPE)
                 .filter(p -> p != FORECAST)
