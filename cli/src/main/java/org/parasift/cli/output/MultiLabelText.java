@@ -50,12 +50,11 @@ public final class MultiLabelText {
         for (Outcome.MultiLabel.Tried one : result.tried()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%-12s%.4f    %.4f  %s, recipe %s\n",
+                    "%-12s%.4f    %.4f  %s\n",
                     one.equals(result.chosen()) ? "chosen" : "",
                     one.scores().microF1(),
                     one.scores().macroF1(),
-                    one.candidate().trainer(),
-                    one.candidate().name()));
+                    one.description()));
         }
         return text.append('\n').toString();
     }

@@ -16,7 +16,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
+import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -131,6 +133,16 @@ public final class BinaryRelevance {
                 })
                 .toList();
         return new Fit(rows.keys(), extracted.idf(), perLabel, new TreeMap<>(provenance));
+    }
+
+    /**
+     * Returns a function from the index of a text to its score for each label. It gives the scores of the stored model, from the
+     * features that are already extracted. Thread-safe.
+     */
+    public IntFunction<double[]> scorer(Fit fit) {
+        SparseWeights weights = SparseWeights.of(fit.keys(), fit.perLabel());
+        IntFunction<FeatureBuffer> features = MatrixExtractor.weighted(counts, recipe, fit.idf());
+        return text -> weights.scores(features.apply(text));
     }
 
     private LabelWeights fitLabel(

@@ -64,6 +64,27 @@ public final class MatrixExtractor {
         return counts.with(value);
     }
 
+    /** Returns a function from a row of counts to the features that an extractor with a given IDF finds in its text. */
+    static IntFunction<FeatureBuffer> weighted(FeatureMatrix counts, Recipe recipe, Optional<IdfTable> idf) {
+        Set<Long> denseKeys =
+                idf.map(table -> recipe.compile(table).denseKeys()).orElse(Set.of());
+        Weighting remaining =
+                new Weighting(Weighting.Tf.COUNT, true, recipe.weighting().l2());
+        return row -> {
+            FeatureBuffer features = new FeatureBuffer();
+            int end = counts.start()[row + 1];
+            int i = counts.start()[row];
+            for (; i < end && !denseKeys.contains(counts.keys()[counts.column()[i]]); i++) {
+                features.add(counts.keys()[counts.column()[i]], counts.value()[i]);
+            }
+            idf.ifPresent(table -> features.weigh(remaining, table));
+            for (; i < end; i++) {
+                features.add(counts.keys()[counts.column()[i]], counts.value()[i]);
+            }
+            return features;
+        };
+    }
+
     /** Extracts the features of rows, one article at a time. */
     public static FeatureMatrix extract(List<Example> examples, List<String> labels, Extractor extractor) {
         int[] label = new int[examples.size()];

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.options.Candidate;
 
 /**
@@ -23,11 +24,15 @@ public record Choice(List<Tried> tried, Candidate best) {
      * @param isDropped whether the candidate had lost before the last fold
      */
     public record Tried(Candidate candidate, double accuracy, double macroF1, int folds, boolean isDropped) {
-        /** Names the settings, and says if the scores cover only some folds. */
         public String description() {
-            return candidate.trainer() + ", recipe " + candidate.name()
-                    + (isDropped ? " (dropped after " + folds + " folds)" : "");
+            return describe(candidate, folds, isDropped);
         }
+    }
+
+    /** Names the settings of a candidate, and says if its scores cover only some folds. */
+    static String describe(Candidate candidate, int folds, boolean isDropped) {
+        return candidate.trainer() + ", recipe " + candidate.name()
+                + (isDropped ? " (dropped after " + NumberFormats.count(folds, "fold") + ")" : "");
     }
 
     /** Adds the candidates to the contents of the metrics file. */

@@ -194,8 +194,17 @@ public sealed interface Outcome {
             warnings = List.copyOf(warnings);
         }
 
-        /** A candidate and its held-out scores. */
-        public record Tried(Candidate candidate, MultiLabelScores scores) {}
+        /**
+         * A candidate and its held-out scores.
+         *
+         * @param folds the number of folds that the scores cover
+         * @param isDropped whether the candidate had lost before the last fold
+         */
+        public record Tried(Candidate candidate, MultiLabelScores scores, int folds, boolean isDropped) {
+            public String description() {
+                return Choice.describe(candidate, folds, isDropped);
+            }
+        }
 
         public MultiLabelScores scores() {
             return chosen.scores();

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.MultiLabelClassifier;
@@ -66,6 +67,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
 
     /**
      * Trains the candidate with the highest mean of micro and macro F1 in cross-validation; the first one in a tie.
+     * A default candidate is dropped as soon as it is unlikely to win.
      *
      * @throws InputException if the data has no label, too many, or too few texts to hold any out
      */
@@ -76,28 +78,28 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         int steps = candidates.size() * split.folds() + 1;
         List<Tried> tried = new ArrayList<>();
         MultiLabelValidation best = null;
+        Tried chosen = null;
         for (Candidate candidate : candidates) {
             int before = tried.size() * split.folds();
-            MultiLabelValidation validation =
-                    MultiLabelValidation.of(corpus, split, candidate, options.seed(), fold -> {
+            Optional<MultiLabelValidation> rival = Optional.ofNullable(options.hasDefaultMethod() ? best : null);
+            MultiLabelValidation own =
+                    MultiLabelValidation.of(corpus, split, candidate, rival, options.seed(), fold -> {
                         Interrupts.check();
                         progress.step("fold " + (fold + 1) + " of " + split.folds(), before + fold, steps);
                     });
-            tried.add(new Tried(candidate, validation.scores()));
-            if (best == null || validation.objective() > best.objective()) {
-                best = validation;
+            tried.add(new Tried(candidate, own.heldOut().scores(), own.folds(), own.isDropped()));
+            if (best == null
+                    || (!own.isDropped()
+                            && own.heldOut().objective() > best.heldOut().objective())) {
+                best = own;
+                chosen = tried.getLast();
             }
         }
         Objects.requireNonNull(best);
+        Objects.requireNonNull(chosen);
         progress.step("fitting on all rows", steps - 1, steps);
         return new Outcome.MultiLabel(
-                REASON,
-                corpus,
-                split,
-                classifier(fit(split, best)),
-                tried,
-                new Tried(best.candidate(), best.scores()),
-                warnings(best.scores()));
+                REASON, corpus, split, classifier(fit(split, best)), tried, chosen, warnings(chosen.scores()));
     }
 
     /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */
@@ -154,7 +156,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         SparseWeights weights = SparseWeights.of(fit.keys(), calibrated);
         SortedMap<String, String> manifest = TrainingColumns.addTo(
                 TrainingManifest.ofMultiLabel(
-                        corpus, split, best.scores(), recipe, candidate.trainer(), options.seed()),
+                        corpus, split, best.heldOut().scores(), recipe, candidate.trainer(), options.seed()),
                 corpus.columns());
         manifest.put("weights", Integer.toString(weights.size()));
         manifest.putAll(fit.provenance());

@@ -34,7 +34,7 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
     private static final double UNLIKELY = 1.645;
 
     /** No candidate is dropped on fewer held-out rows, whose folds take little time anyway. */
-    private static final int MIN_ROWS_TO_DROP = 500;
+    static final int MIN_ROWS_TO_DROP = 500;
 
     public Candidates {
         all = List.copyOf(all);
@@ -146,15 +146,19 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
                 folds < training.split().folds());
     }
 
+    /** Returns whether a candidate is unlikely to lead clearly on all rows, given its predictions for the first ones. */
+    static boolean hasLost(List<Prediction> some, List<Prediction> first) {
+        return some.size() >= MIN_ROWS_TO_DROP
+                && isUnlikely(CLEAR_LEAD, lead(some, first), (double) some.size() / first.size());
+    }
+
     /**
-     * Returns whether a candidate has less than a 5% chance of a clear lead on all rows, given its predictions for the first
-     * ones. If it leads by z on the fraction t of the rows, its final lead is normal with the mean z / sqrt(t) and the variance
+     * Returns whether a candidate has less than a 5% chance of a required lead on all rows. Leads are in standard errors. If
+     * it leads by z on the fraction t of the rows, its final lead is normal with the mean z / sqrt(t) and the variance
      * (1 - t) / t.
      */
-    static boolean hasLost(List<Prediction> some, List<Prediction> first) {
-        double fraction = (double) some.size() / first.size();
-        return some.size() >= MIN_ROWS_TO_DROP
-                && lead(some, first) < CLEAR_LEAD * Math.sqrt(fraction) - UNLIKELY * Math.sqrt(1 - fraction);
+    static boolean isUnlikely(double required, double lead, double fraction) {
+        return lead < required * Math.sqrt(fraction) - UNLIKELY * Math.sqrt(1 - fraction);
     }
 
     /** Returns McNemar's statistic, in standard errors, on the rows of {@code one} that exactly one candidate classifies correctly. */

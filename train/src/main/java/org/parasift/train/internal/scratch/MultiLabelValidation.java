@@ -7,17 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.math.weights.Calibration;
-import org.parasift.classify.internal.parts.multilabel.LabelRule;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.internal.calibration.HeldOutLabelScores;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
 import org.parasift.train.internal.fit.BinaryRelevance;
@@ -27,51 +23,77 @@ import org.parasift.train.internal.options.Candidate;
  * The cross-validation of one trainer and recipe on multi-label data.
  *
  * @param calibration the thresholds and scaling that the held-out scores suggest
- * @param scores the held-out metrics with that calibration
+ * @param heldOut the labels that each held-out text gets with that calibration
+ * @param folds the number of folds that were fitted
+ * @param isDropped whether the candidate had lost before the last fold
  */
 public record MultiLabelValidation(
-        Candidate candidate, BinaryRelevance training, MultiLabelCalibration calibration, MultiLabelScores scores) {
+        Candidate candidate,
+        BinaryRelevance training,
+        MultiLabelCalibration calibration,
+        HeldOutLabels heldOut,
+        int folds,
+        boolean isDropped) {
     /** Further texts are not scored and further folds not trained, which bounds the memory for the held-out scores. */
     private static final int MAX_HELD_OUT = 20_000;
 
-    /** Cross-validates a candidate. {@code begins} receives the index of each fold. */
+    /**
+     * Cross-validates a candidate.
+     *
+     * @param rival the validation on the same folds that the candidate must beat; it is dropped once that is unlikely
+     * @param begins receives the index of each fold
+     */
     public static MultiLabelValidation of(
-            MultiLabelCorpus corpus, Split split, Candidate candidate, long seed, IntConsumer begins) {
-        Recipe recipe = candidate.recipe();
-        BinaryRelevance training = new BinaryRelevance(corpus, recipe);
+            MultiLabelCorpus corpus,
+            Split split,
+            Candidate candidate,
+            Optional<MultiLabelValidation> rival,
+            long seed,
+            IntConsumer begins) {
+        BinaryRelevance training = new BinaryRelevance(corpus, candidate.recipe());
         int[] foldOf = foldOfEachText(corpus, split);
-        List<Integer> texts = new ArrayList<>();
+        List<List<String>> actual = new ArrayList<>();
         List<float[]> scores = new ArrayList<>();
-        for (int next = 0; next < split.folds() && texts.size() < MAX_HELD_OUT; next++) {
+        for (int next = 0; ; next++) {
             int fold = next;
             begins.accept(fold);
             BinaryRelevance.Fit fit = training.fit(text -> foldOf[text] != fold, candidate.trainer(), seed);
-            MultiLabelModelImpl model = uncalibrated(fit, recipe, corpus.labels());
+            IntFunction<double[]> scorer = training.scorer(fit);
             List<Integer> own = evenSample(
                     IntStream.range(0, foldOf.length)
                             .filter(text -> foldOf[text] == fold)
                             .toArray(),
-                    MAX_HELD_OUT - texts.size());
-            texts.addAll(own);
+                    MAX_HELD_OUT - scores.size());
+            own.forEach(text -> actual.add(corpus.labels(text)));
             scores.addAll(own.parallelStream()
-                    .map(text -> heldOutScores(model.scores(corpus.text(text)), fit))
+                    .map(text -> heldOutScores(scorer.apply(text), fit))
                     .toList());
+
+            boolean isLast = fold == split.folds() - 1 || scores.size() >= MAX_HELD_OUT;
+            if (isLast || (rival.isPresent() && scores.size() >= Candidates.MIN_ROWS_TO_DROP)) {
+                MultiLabelCalibration calibration = calibrate(corpus, actual, scores);
+                HeldOutLabels heldOut = new HeldOutLabels(actual, predict(corpus, calibration, scores));
+                if (isLast || heldOut.hasLostTo(rival.orElseThrow().heldOut)) {
+                    return new MultiLabelValidation(candidate, training, calibration, heldOut, fold + 1, !isLast);
+                }
+            }
         }
-        List<List<String>> actual = texts.stream().map(corpus::labels).toList();
-        HeldOutLabelScores heldOut = new HeldOutLabelScores(
-                scores, actual.stream().map(labels -> indices(labels, corpus)).toList());
-        MultiLabelCalibration calibration = MultiLabelCalibration.fit(heldOut, support(corpus));
-        List<List<String>> predicted = scores.stream()
+    }
+
+    private static MultiLabelCalibration calibrate(
+            MultiLabelCorpus corpus, List<List<String>> actual, List<float[]> scores) {
+        List<int[]> indices =
+                actual.stream().map(labels -> indices(labels, corpus)).toList();
+        return MultiLabelCalibration.fit(new HeldOutLabelScores(scores, indices), support(corpus));
+    }
+
+    private static List<List<String>> predict(
+            MultiLabelCorpus corpus, MultiLabelCalibration calibration, List<float[]> scores) {
+        return scores.stream()
                 .map(row -> Arrays.stream(calibration.select(row))
                         .mapToObj(corpus.labels()::get)
                         .toList())
                 .toList();
-        return new MultiLabelValidation(candidate, training, calibration, MultiLabelScores.of(actual, predicted));
-    }
-
-    /** Returns the measure by which thresholds and candidates are selected. */
-    public double objective() {
-        return (scores.microF1() + scores.macroF1()) / 2;
     }
 
     /** Returns the number of texts with each label. */
@@ -96,12 +118,6 @@ public record MultiLabelValidation(
                 .mapToInt(
                         row -> Objects.requireNonNull(foldOfId.get(row.article().id())))
                 .toArray();
-    }
-
-    private static MultiLabelModelImpl uncalibrated(BinaryRelevance.Fit fit, Recipe recipe, List<String> labels) {
-        SparseWeights weights = SparseWeights.of(fit.keys(), fit.perLabel());
-        return new MultiLabelModelImpl(
-                recipe, fit.idf(), labels, weights, new LabelRule(0, false), Calibration.NONE, Map.of(), List.of());
     }
 
     private static List<Integer> evenSample(int[] texts, int max) {

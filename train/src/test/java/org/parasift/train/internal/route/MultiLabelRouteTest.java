@@ -8,15 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -25,16 +31,21 @@ import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.BinaryRelevance;
+import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.scratch.MultiLabelValidation;
 
 class MultiLabelRouteTest {
     private static final List<String> TOPICS = List.of("grain", "oil", "ship", "trade");
+    private static final Recipe BLIND = new Recipe(Set.of(), List.of(new PositionColumns(false)), Weighting.BINARY);
 
     @TempDir
     Path folder;
@@ -93,9 +104,8 @@ class MultiLabelRouteTest {
 
     @Test
     void theBestCandidateIsTrained() throws IOException {
-        Recipe blind = new Recipe(Set.of(), List.of(new PositionColumns(false)), Weighting.BINARY);
         TrainingOptions options = TrainingOptions.builder()
-                .addRecipe(new NamedRecipe("blind", blind))
+                .addRecipe(new NamedRecipe("blind", BLIND))
                 .addRecipe(new NamedRecipe("words", Recipe.named("words").orElseThrow()))
                 .build();
         Outcome.MultiLabel result = new MultiLabelRoute(data(100, 1), options).train(Progress.NONE);
@@ -103,6 +113,57 @@ class MultiLabelRouteTest {
         assertThat(result.chosen().candidate().name()).isEqualTo("words");
         assertThat(MultiLabelModelImpl.of(result.classifier().model()).recipe())
                 .isEqualTo(Recipe.named("words").orElseThrow());
+    }
+
+    @Test
+    void aNamedCandidateIsNeverDropped() throws IOException {
+        TrainingOptions options = TrainingOptions.builder()
+                .addRecipe(new NamedRecipe("words", Recipe.named("words").orElseThrow()))
+                .addRecipe(new NamedRecipe("blind", BLIND))
+                .build();
+        Outcome.MultiLabel result = new MultiLabelRoute(data(800, 1), options).train(Progress.NONE);
+        assertThat(result.tried()).extracting(Outcome.MultiLabel.Tried::folds).containsExactly(5, 5);
+    }
+
+    @Test
+    void aCandidateThatTrailsItsRivalIsDropped() throws IOException {
+        MultiLabelCorpus corpus = data(1500, 1);
+        Split split = Split.byText(corpus.texts(), 5, 1);
+        TrainerSpec trainer = TrainerSpec.parse("liblinear(loss=svm)");
+        Candidate words = Candidate.of(trainer, "words");
+        Candidate blind = new Candidate(trainer, BLIND, "blind");
+        MultiLabelValidation good = MultiLabelValidation.of(corpus, split, words, Optional.empty(), 1, fold -> {});
+        MultiLabelValidation bad = MultiLabelValidation.of(corpus, split, blind, Optional.empty(), 1, fold -> {});
+
+        MultiLabelValidation trailing = MultiLabelValidation.of(corpus, split, blind, Optional.of(good), 1, fold -> {});
+        assertThat(trailing.isDropped()).isTrue();
+        assertThat(trailing.folds()).isEqualTo(2);
+        MultiLabelValidation leading = MultiLabelValidation.of(corpus, split, words, Optional.of(bad), 1, fold -> {});
+        assertThat(leading.isDropped()).isFalse();
+        assertThat(leading.heldOut()).isEqualTo(good.heldOut());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"words", "words+vectors", "texts"})
+    void heldOutTextsGetTheScoresOfTheStoredModel(String name) throws IOException {
+        MultiLabelCorpus corpus = data(60, 1);
+        Recipe recipe = Recipe.named(name).orElseThrow();
+        BinaryRelevance training = new BinaryRelevance(corpus, recipe);
+        BinaryRelevance.Fit fit = training.fit(text -> text < 40, TrainerSpec.parse("liblinear(loss=svm)"), 1);
+        MultiLabelModelImpl stored = new MultiLabelModelImpl(
+                recipe,
+                fit.idf(),
+                corpus.labels(),
+                SparseWeights.of(fit.keys(), fit.perLabel()),
+                new LabelRule(0, false),
+                Calibration.NONE,
+                Map.of(),
+                List.of());
+
+        IntFunction<double[]> scorer = training.scorer(fit);
+        for (int text = 40; text < corpus.size(); text++) {
+            assertThat(scorer.apply(text)).containsExactly(stored.scores(corpus.text(text)));
+        }
     }
 
     @Test
