@@ -144,8 +144,31 @@ final class TsvParser implements RowParser {
                 close = closingQuote(open, column);
                 backslashes = false;
             }
+        } else if (close == NOT_QUOTED && !backslashes && columns > 0) {
+            backslash = Backslash.QUOTE_OR_BACKSLASH;
+            close = closingQuoteAfterEscapedQuote(open, column);
         }
         return close == NOT_QUOTED ? null : new Cell(open + 1, close, true, backslash);
+    }
+
+    /**
+     * Returns the position of the quote that closes a value with escaped quotes, or {@link #NOT_QUOTED}. Spark writes {@code
+     * "5\""} under an unquoted header. A value with a tab is left to {@link #next}, which counts the columns.
+     */
+    private int closingQuoteAfterEscapedQuote(int open, int column) throws IOException {
+        boolean hasQuote = false;
+        for (int at = open + 1; at - open <= LONGEST_QUOTED; at++) {
+            int next = window.peek(at);
+            if (next == '"') {
+                return hasQuote && isLastInValue(at) && needsQuotes(open, at, column, true) ? at : NOT_QUOTED;
+            } else if (next == '\\' && (window.peek(at + 1) == '"' || window.peek(at + 1) == '\\')) {
+                at++;
+                hasQuote |= window.peek(at) == '"';
+            } else if (next == '\\' || next == '\t' || next < 0) {
+                return NOT_QUOTED; // Spark doubles a backslash, so "C:\talks" is text
+            }
+        }
+        return NOT_QUOTED;
     }
 
     /** Returns the position of the quote that closes a value whose last character is a backslash, or {@link #NOT_QUOTED}. */

@@ -45,6 +45,11 @@ class TableRowsTest {
         t.tsv => id␉text␊1␉"Yes"␊2␉"A ""b"" c"␊3␉"one␊two"    => 2 "Yes" | 3 A "b" c | 4 one␊two
         t.tsv => id␉text␉n␊1␉"A \\"b\\"␊c"␉2                    => 2 A "b"␊c
         t.tsv => text␊"Go," he said␊"one␊two"                 => 2 "Go," he said | 3 one␊two
+        t.tsv => id␉text␊1␉"5\\""␊2␉plain␊3␉"6\\""             => 2 5" | 3 plain | 4 6"
+        t.tsv => text␉id␊"a \\"b\\" in C:\\\\"␉1                => 2 a "b" in C:\\
+        t.tsv => id␉text␊1␉"A \\"b\\"␊c"␊2␉d                    => 2 A "b"␊c | 4 d
+        t.tsv => id␉text␊1␉"C:\\"␊2␉5"␊3␉"a\\\\b"               => 2 "C:\\" | 3 5" | 4 "a\\\\b"
+        t.tsv => id␉text␊1␉"a \\"b\\" in C:\\x"␊2␉"a \\"b\\"" c => 2 "a \\"b\\" in C:\\x" | 3 "a \\"b\\"" c
         t.tsv => text␊"5\\""␊plain␊"\\"b\\""␊"6\\""              => 2 5" | 3 plain | 4 "b" | 5 6"
         t.tsv => "id"␉"text"␊"1"␉"5\\""␊"2"␉"b"                => 2 5" | 3 b
         t.tsv => text␊"a \\""b"" c"␊"C:\\"                      => 2 a \\"b" c | 3 C:\\
