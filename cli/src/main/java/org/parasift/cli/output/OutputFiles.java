@@ -99,6 +99,23 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
+    /** Returns whether another command has left a checkpoint for these files. */
+    public static boolean isOfOtherRun(List<Path> paths, String command) throws IOException {
+        if (paths.isEmpty()) {
+            return false;
+        }
+        OutputFiles files = new OutputFiles(paths, command);
+        if (!files.resumable || !Files.exists(files.note)) {
+            return false;
+        }
+        files.requireOwnNote();
+        return !files.hasSameCommand(Files.readAllLines(files.note, StandardCharsets.UTF_8));
+    }
+
+    private boolean hasSameCommand(List<String> lines) {
+        return lines.size() > 1 && RecordLimit.removeFrom(lines.get(1)).equals(RecordLimit.removeFrom(command));
+    }
+
     private void requireOwnNote() throws IOException {
         byte[] head = (HEAD + "\n").getBytes(StandardCharsets.UTF_8);
         try (InputStream in = Files.newInputStream(note)) {
@@ -114,7 +131,7 @@ public final class OutputFiles implements AutoCloseable {
         if (lines.size() != size && lines.size() != size + 1) {
             throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
-        if (!RecordLimit.removeFrom(lines.get(1)).equals(RecordLimit.removeFrom(command))) {
+        if (!hasSameCommand(lines)) {
             String found = "left by a run with other inputs, options or model";
             throw new InputException(note.toString(), 0, found, "the same command, or omit --resume");
         }

@@ -365,6 +365,10 @@ public final class CleanCommand extends ArticleCommand {
             if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
             } else {
+                if (resume
+                        && (checkpoint.isOfOtherRun() || OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
+                    into.refuseOtherCheckpoint(checkpoint.isOfOtherRun(), input.readOptions());
+                }
                 String command = RecordLimit.removeFrom(describeRun());
                 withRecoveryFiles(files -> {
                     into.recall(resume, anyway, files, !recovery.isEmpty(), input.readOptions());

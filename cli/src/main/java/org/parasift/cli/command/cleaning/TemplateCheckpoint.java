@@ -37,13 +37,28 @@ record TemplateCheckpoint(Path file, String settings) {
             return Optional.empty();
         }
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            byte[] head = head();
-            if (!Arrays.equals(head, in.readNBytes(head.length))) {
+            if (!readHead(in)) {
                 String found = "left by a run with other inputs, options or model";
                 throw new InputException(file.toString(), 0, found, "the same command, or omit --resume");
             }
             return Optional.of(TemplateFile.read(in, file.toString()));
         }
+    }
+
+    /** Returns whether a run with other settings has left this checkpoint. */
+    boolean isOfOtherRun() throws IOException {
+        if (!Files.exists(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return !readHead(in);
+        }
+    }
+
+    /** Reads the settings, and returns whether they are those of this run. */
+    private boolean readHead(InputStream in) throws IOException {
+        byte[] head = head();
+        return Arrays.equals(head, in.readNBytes(head.length));
     }
 
     void write(SiteTemplates learned) throws IOException {

@@ -1,6 +1,7 @@
 package org.parasift.cli.internal.folder;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.parasift.train.corpus.InputException;
  * StagedFiles staged}. If the folder is itself an input, new files are staged too, because a resumed run would read them.
  */
 public final class FolderTarget implements Closeable {
+    private static final String OTHER_RUN = "left by a run with other inputs, options or model";
+
     private final Path path;
     private final String suffix;
     private final List<String> inputs;
@@ -116,23 +119,61 @@ public final class FolderTarget implements Closeable {
         // A checkpoint has its own record of the settings, which has been compared.
         if ((differs && anyway) || (settings.isUnrecorded() && (anyway || resumesByCount))) {
             settings.adopt();
-        } else if (!isInput && inputs.stream().noneMatch(input -> InPlaceCleaning.holds(path, Path.of(input)))) {
+        } else if (!holdsInput()) {
             // A run in place starts again instead, because the settings may be those of the run that wrote its input.
             refuseOtherRun(differs, options);
         }
     }
 
+    private boolean holdsInput() {
+        return isInput || inputs.stream().anyMatch(input -> InPlaceCleaning.holds(path, Path.of(input)));
+    }
+
     private void refuseOtherRun(boolean differs, ReadSettings options) throws IOException {
-        String choices = "--anyway to keep its files, or omit --resume to write them again";
+        String keep = "--anyway to keep its files, ";
         if (differs) {
-            String found = "left by a run with other inputs, options or model";
-            String expected = "the same command and model, " + (keepsFiles ? choices : "or omit --resume");
-            throw new InputException(path.toString(), 0, found, expected);
+            throw otherRun((keepsFiles ? keep : "") + restartAdvice(hasProtectedFiles(options)));
         }
-        if (settings.isUnrecorded() && new UnrecordedResults(suffix, inputs).existIn(path, files, options)) {
+        if (settings.isUnrecorded() && new UnrecordedResults(suffix, inputs, _ -> true).existIn(path, files, options)) {
             String found = "no record of the model and options that its files were written with";
-            throw new InputException(path.toString(), 0, found, choices);
+            throw new InputException(path.toString(), 0, found, keep + restartAdvice(hasProtectedFiles(options)));
         }
+    }
+
+    /**
+     * Refuses to resume from another run's checkpoint, which {@code --anyway} cannot override. Returns if the checkpoint's own
+     * refusal has the right advice.
+     *
+     * @param isOfFolder whether the checkpoint is in this folder, instead of next to a log
+     */
+    public void refuseOtherCheckpoint(boolean isOfFolder, ReadSettings options) throws IOException {
+        if (!holdsInput()) {
+            boolean isProtected = hasProtectedFiles(options);
+            if (isOfFolder || isProtected) {
+                throw otherRun(restartAdvice(isProtected));
+            }
+        }
+    }
+
+    private InputException otherRun(String choices) {
+        return new InputException(path.toString(), 0, OTHER_RUN, "the same command and model, " + choices);
+    }
+
+    /** Returns whether a new run could be refused a file, because that was edited or has no mark. */
+    private boolean hasProtectedFiles(ReadSettings options) throws IOException {
+        return new UnrecordedResults(suffix, inputs, file -> !marks.isUnedited(name(file)))
+                .existIn(path, files, options);
+    }
+
+    private String name(Path file) {
+        return path.relativize(file).toString().replace(File.separatorChar, '/');
+    }
+
+    private static String restartAdvice(boolean hasProtectedFiles) {
+        return hasProtectedFiles
+                ? "or omit --resume and choose an empty folder, because edited files and those of earlier releases are not"
+                        + " replaced"
+                : "or omit --resume to write the files again";
     }
 
     /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */

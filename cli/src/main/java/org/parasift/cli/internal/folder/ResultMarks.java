@@ -50,8 +50,17 @@ public final class ResultMarks {
             return true;
         }
         String current = StagedFile.checksum(file);
-        return current.equals(StagedFile.checksum(content))
-                || marks(name).stream().anyMatch(mark -> mark.endsWith(" " + current));
+        return current.equals(StagedFile.checksum(content)) || hasContent(name, current);
+    }
+
+    /** Returns whether a file is an unedited result, which any run may replace. */
+    boolean isUnedited(String name) throws IOException {
+        Path file = folder.resolve(name);
+        return Files.isRegularFile(file) && has(name) && hasContent(name, StagedFile.checksum(file));
+    }
+
+    private boolean hasContent(String name, String checksum) {
+        return marks(name).stream().anyMatch(mark -> mark.endsWith(" " + checksum));
     }
 
     /** Returns whether a file is marked as a result of any input. */

@@ -17,7 +17,7 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.InputFiles;
 
-/** Distinguishes the results of an earlier run from other files, in an output folder that has no record of a run. */
+/** Distinguishes the results of an earlier run from the other files of an output folder, by their names. */
 final class UnrecordedResults {
     private final String suffix;
     private final List<String> inputs;
@@ -25,7 +25,11 @@ final class UnrecordedResults {
     /** The names of the files that may be results, without their subfolders. */
     private final Set<String> names = new HashSet<>();
 
-    UnrecordedResults(String suffix, List<String> inputs) {
+    /** Selects the files to consider. */
+    private final DirectoryStream.Filter<Path> filter;
+
+    UnrecordedResults(String suffix, List<String> inputs, DirectoryStream.Filter<Path> filter) {
+        this.filter = filter;
         this.suffix = suffix;
         this.inputs = inputs;
     }
@@ -59,7 +63,7 @@ final class UnrecordedResults {
                     if (Files.isReadable(entry) && !isInput(entry)) {
                         collect(entry);
                     }
-                } else if (entry.toString().endsWith(suffix) && !isInput(entry)) {
+                } else if (entry.toString().endsWith(suffix) && !isInput(entry) && filter.accept(entry)) {
                     names.add(String.valueOf(entry.getFileName()));
                 }
             }

@@ -21,6 +21,7 @@ import org.parasift.cli.testing.Samples;
 /** {@code clean --out-dir --resume} keeps only the files that were written with its own settings. */
 class FolderResumeTest {
     private static final String REFUSAL = "other inputs, options or model";
+    private static final String EMPTY_FOLDER = "omit --resume and choose an empty folder";
     private static final String KEPT = "not written again";
 
     @TempDir
@@ -155,6 +156,42 @@ class FolderResumeTest {
         assertThat(root.resolve("out/a.txt")).hasContent(KEPT);
         assertThat(root.resolve("out/z.txt")).hasContent(Samples.FOOTBALL);
         assertThat(clean("--resume").err()).contains(REFUSAL);
+    }
+
+    /** Version 1.0.0 recorded its settings and checkpoints, but did not mark its results. */
+    @ParameterizedTest
+    @CsvSource({
+        "out/.keep, '', true",
+        "out/.parasift.settings, '', true",
+        "out/.parasift.templates, --learn-templates, false",
+        "log.jsonl.resume, --removed @/log.jsonl, false"
+    })
+    void theAdviceForUnmarkedResultsWorks(String note, String options, boolean mayKeep) throws IOException {
+        Files.createDirectory(root.resolve("out"));
+        write("out/a.txt", KEPT);
+        write(note, note.endsWith(".resume") ? "parasift 1\nother\n1 0\n0\n" : "other 0");
+
+        String advice = clean("--resume " + options).err();
+
+        assertThat(advice).contains(EMPTY_FOLDER);
+        assertThat(advice.contains("--anyway")).isEqualTo(mayKeep);
+        if (mayKeep) {
+            clean("--resume --anyway").succeeded();
+            assertThat(root.resolve("out/a.txt")).hasContent(KEPT);
+        }
+        Files.move(root.resolve("out"), root.resolve("earlier"));
+        clean(options).succeeded();
+    }
+
+    @Test
+    void aNewRunInTheSameFolderIsAdvisedOnlyIfNoResultWasEdited() throws IOException {
+        clean("").succeeded();
+        write("out/notes.txt", KEPT);
+        assertThat(clean("--resume --any-topic").err()).contains("omit --resume to write the files again");
+        clean("--any-topic").succeeded();
+
+        write("out/a.txt", KEPT);
+        assertThat(clean("--resume").err()).contains(EMPTY_FOLDER);
     }
 
     @Test
