@@ -70,7 +70,10 @@ public final class TrainCommand extends BaseCommand {
     private static final List<String> BASE_OPTIONS =
             List.of("--model", "--any-topic", "--keep-unrelated", "--topic-threshold", "--drop-threshold");
 
-    @Parameters(arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA + " Default: the seeds.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DATA",
+            description = DataOptions.DATA + " Default: the sample articles in seeds/.")
     private @Nullable Path data;
 
     @Option(
