@@ -11,6 +11,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.text.LabelTable;
 import org.parasift.train.internal.text.TextTable;
 
@@ -41,7 +42,7 @@ public final class ScoreTable {
         int omitted = scores.perLabel().size() - listed.size();
         text.append(omitted > 0 ? "and " + NumberFormats.count(omitted, "label") + " with at least this F1\n" : "");
         text.append(averages(scores) + "\n");
-        evaluation.decided().ifPresent(decided -> text.append(removals(decided)));
+        evaluation.decided().ifPresent(decided -> text.append(removals(evaluation, decided)));
         return text.toString();
     }
 
@@ -72,7 +73,7 @@ public final class ScoreTable {
             TextTable.append(text, rows);
             text.append('\n');
         }
-        evaluation.decided().ifPresent(decided -> decisions(text, decided));
+        evaluation.decided().ifPresent(decided -> decisions(text, evaluation, decided));
         baselines(text, evaluation, f1);
         return text.toString();
     }
@@ -116,24 +117,24 @@ public final class ScoreTable {
         text.append('\n');
     }
 
-    private static void decisions(StringBuilder text, Evaluation.Decided decided) {
+    private static void decisions(StringBuilder text, Evaluation evaluation, Evaluation.Decided decided) {
         text.append("What cleaning does with the rows (REVIEW is kept)\n");
         Decisions counts = decided.counts();
         List<List<String>> rows = new ArrayList<>();
-        String dropped = decided.policy().dropLabel();
-        rows.add(List.of("decision", "rows", dropped, "other"));
+        rows.add(List.of("decision", "rows", Predictions.removedLabel(evaluation, decided), "other"));
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
             rows.add(List.of(decision.toString(), Long.toString(all), Long.toString(spam), Long.toString(all - spam)));
         }
         TextTable.append(text, rows);
-        text.append("thresholds: " + Figures.thresholds(decided.policy()) + "\n" + removals(decided) + "\n");
+        text.append(
+                "thresholds: " + Figures.thresholds(decided.policy()) + "\n" + removals(evaluation, decided) + "\n");
     }
 
-    private static String removals(Evaluation.Decided decided) {
+    private static String removals(Evaluation evaluation, Evaluation.Decided decided) {
         Decisions counts = decided.counts();
-        String dropped = decided.policy().dropLabel();
+        String dropped = Predictions.removedLabel(evaluation, decided);
         String story = decided.scores().labels().stream()
                 .filter(label -> !label.equals(dropped))
                 .findFirst()

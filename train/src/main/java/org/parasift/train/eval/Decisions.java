@@ -7,7 +7,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.internal.metrics.ConfusionMatrix;
 
 /**
- * Counts the decisions of a policy on rows labelled {@code spam} or one other label.
+ * Counts the decisions of a policy on labelled rows. The rows with a label to remove count as spam.
  *
  * @param dropped the number of dropped rows
  * @param droppedSpam the spam rows among them
@@ -29,21 +29,27 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
         if (labels.size() != 2 || !labels.contains(policy.dropLabel())) {
             return Optional.empty();
         }
+        return Optional.of(count(labels, List.of(policy.dropLabel()), predictions, policy));
+    }
+
+    /** Counts the decisions for any labels, of which those in {@code dropLabels} are spam. */
+    static Decisions count(
+            List<String> labels, List<String> dropLabels, List<Prediction> predictions, DecisionPolicy policy) {
         long[][] counts = new long[Decision.values().length][2];
         for (Prediction row : predictions) {
-            boolean spam = row.example().label().equals(policy.dropLabel());
+            boolean spam = dropLabels.contains(row.example().label());
             counts[row.decision(labels, policy).ordinal()][spam ? 1 : 0]++;
         }
         long[] dropped = counts[Decision.DROP.ordinal()];
         long[] reviewed = counts[Decision.REVIEW.ordinal()];
         long[] kept = counts[Decision.KEEP.ordinal()];
-        return Optional.of(new Decisions(
+        return new Decisions(
                 dropped[0] + dropped[1],
                 dropped[1],
                 reviewed[0] + reviewed[1],
                 reviewed[1],
                 kept[1] + reviewed[1] + dropped[1],
-                kept[0] + reviewed[0] + dropped[0]));
+                kept[0] + reviewed[0] + dropped[0]);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.parasift.train.eval;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -26,8 +27,8 @@ import org.parasift.train.internal.metrics.Baselines;
  * @param leaked the IDs of near-duplicates of training articles or texts; they are excluded, unless no others remain
  * @param baselines by name, the scores of three rules if the labels are {@code spam} and one other, and otherwise of
  *     always predicting the most frequent label
- * @param decided the effect of the model's thresholds; empty without a model, or unless the labels are {@code spam} and
- *     one other
+ * @param decided the effect of the model's thresholds; empty unless the model has a label to remove. Existing
+ *     predictions must also have exactly two labels.
  */
 public record Evaluation(
         Scores scores,
@@ -42,7 +43,8 @@ public record Evaluation(
      *
      * @param policy the thresholds
      * @param counts the number of rows per decision
-     * @param scores the scores if exactly the dropped rows count as spam
+     * @param scores the scores if exactly the dropped rows count as spam; unless one of two labels is
+     *     removed, their labels are {@code on-topic} and {@code spam}
      */
     public record Decided(DecisionPolicy policy, Decisions counts, Scores scores) {}
 
@@ -96,13 +98,8 @@ public record Evaluation(
         CorpusChecks.requireLabels(corpus, labels, "the model", "");
         List<String> leaked = TrainedOn.leaked(classifier, corpus);
         List<Prediction> predictions = Prediction.of(classifier, labels, TrainedOn.unseen(corpus, leaked));
-        return of(
-                labels,
-                corpus,
-                predictions,
-                leaked,
-                Optional.of(classifier.model().policy()),
-                intervals);
+        return ofLabels(labels, corpus, predictions, leaked, intervals)
+                .withDecisions(classifier.model().policy(), classifier.model().dropLabels(), intervals);
     }
 
     /**
@@ -114,7 +111,7 @@ public record Evaluation(
      * @return the evaluation
      */
     public static Evaluation of(List<String> labels, Corpus corpus, List<Prediction> predictions) {
-        return of(labels, corpus, predictions, List.of(), Optional.empty(), Intervals.ALL);
+        return ofLabels(labels, corpus, predictions, List.of(), Intervals.ALL);
     }
 
     /**
@@ -133,44 +130,39 @@ public record Evaluation(
             List<Prediction> predictions,
             List<String> leaked,
             DecisionPolicy policy) {
-        return of(labels, corpus, predictions, leaked, Optional.of(policy), Intervals.ALL);
+        return ofLabels(labels, corpus, predictions, leaked, Intervals.ALL).withDecisions(policy);
     }
 
-    private static Evaluation of(
+    private static Evaluation ofLabels(
             List<String> labels,
             Corpus corpus,
             List<Prediction> predictions,
             List<String> leaked,
-            Optional<DecisionPolicy> policy,
             Intervals intervals) {
-        List<Example> rows = predictions.stream().map(Prediction::example).toList();
         TreeMap<String, Scores> baselines = new TreeMap<>();
-        Intervals ofRules = intervals == Intervals.ALL ? intervals : Intervals.NONE;
-        Baselines.applicable(labels, rows)
-                .forEach((name, rule) ->
-                        baselines.put(name, Scores.of(labels, Prediction.ofRule(labels, rows, rule), SEED, ofRules)));
-        Scores scores = Scores.of(labels, predictions, SEED, intervals);
+        baselinePredictions(labels, predictions)
+                .forEach((name, rows) -> baselines.put(name, Scores.of(labels, rows, SEED, ofBaselines(intervals))));
         return new Evaluation(
-                scores,
+                Scores.of(labels, predictions, SEED, intervals),
                 corpus.articles().size(),
                 corpus.examples().size(),
                 predictions,
                 leaked,
                 baselines,
-                policy.flatMap(thresholds -> decided(predictions, scores, thresholds, intervals)));
+                Optional.empty());
     }
 
-    private static Optional<Decided> decided(
-            List<Prediction> predictions, Scores scores, DecisionPolicy policy, Intervals intervals) {
-        List<String> labels = scores.labels();
-        List<Prediction> decided = predictions.stream()
-                .map(row -> row.withDecidedLabel(labels, policy))
-                .toList();
-        return Decisions.of(labels, predictions, policy)
-                .map(counts -> new Decided(
-                        policy,
-                        counts,
-                        decided.equals(predictions) ? scores : Scores.of(labels, decided, SEED, intervals)));
+    private static Map<String, List<Prediction>> baselinePredictions(
+            List<String> labels, List<Prediction> predictions) {
+        List<Example> rows = predictions.stream().map(Prediction::example).toList();
+        Map<String, List<Prediction>> all = new TreeMap<>();
+        Baselines.applicable(labels, rows)
+                .forEach((name, rule) -> all.put(name, Prediction.ofRule(labels, rows, rule)));
+        return all;
+    }
+
+    private static Intervals ofBaselines(Intervals intervals) {
+        return intervals == Intervals.ALL ? intervals : Intervals.NONE;
     }
 
     /**
@@ -180,8 +172,31 @@ public record Evaluation(
      * @return a copy with another {@link #decided}
      */
     public Evaluation withDecisions(DecisionPolicy policy) {
-        Optional<Decided> own = decided(predictions, scores, policy, Intervals.ALL);
-        return new Evaluation(scores, articles, paragraphs, predictions, leaked, baselines, own);
+        boolean applies = scores.labels().size() == 2 && scores.labels().contains(policy.dropLabel());
+        return withDecisions(policy, applies ? List.of(policy.dropLabel()) : List.of(), Intervals.ALL);
+    }
+
+    private Evaluation withDecisions(DecisionPolicy policy, List<String> dropLabels, Intervals intervals) {
+        if (dropLabels.isEmpty()) {
+            return new Evaluation(scores, articles, paragraphs, predictions, leaked, baselines, Optional.empty());
+        }
+        DropLabelScores cleaning = new DropLabelScores(scores.labels(), dropLabels, SEED);
+        Decided decisions = new Decided(
+                policy,
+                Decisions.count(scores.labels(), dropLabels, predictions, policy),
+                cleaning.ofDecisions(policy, predictions, scores, intervals));
+        TreeMap<String, Scores> rules = new TreeMap<>(baselines);
+        baselinePredictions(scores.labels(), predictions)
+                .forEach((name, rows) -> rules.computeIfPresent(
+                        name, (_, rule) -> cleaning.completed(rule, rows, ofBaselines(intervals))));
+        return new Evaluation(
+                cleaning.completed(scores, predictions, intervals),
+                articles,
+                paragraphs,
+                predictions,
+                leaked,
+                rules,
+                Optional.of(decisions));
     }
 
     /** {@return the number of scored rows} */
@@ -203,7 +218,8 @@ public record Evaluation(
     @Override
     public String toString() {
         StringJoiner text = new StringJoiner("\n").add(scores + "\n");
-        decided.ifPresent(of -> text.add("dropped " + of.policy.dropLabel() + ": precision "
+        decided.ifPresent(of -> text.add("dropped " + (scores.labels().size() == 2 ? of.policy.dropLabel() : "rows")
+                + ": precision "
                 + NumberFormats.score(of.counts.precision()) + ", recall " + NumberFormats.score(of.counts.recall())
                 + ", F1 " + NumberFormats.score(of.counts.f1())));
         baselines.forEach((name, of) -> text.add("baseline, " + name + ": accuracy "

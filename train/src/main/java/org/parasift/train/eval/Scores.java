@@ -19,6 +19,9 @@ import org.parasift.train.internal.text.LabelTable;
  * For other label sets, average precision is macro-averaged, the Brier score is averaged over rows and labels, and
  * calibration error uses the probability of the predicted label.
  *
+ * <p>If an {@link Evaluation} has two labels with other names, {@code kept} and {@code recallAtKept} treat the one that the
+ * model removes as spam.
+ *
  * @param labels all labels, sorted
  * @param accuracy the fraction of correct predictions
  * @param macroF1 the mean F1 of the labels that occur or are predicted

@@ -35,6 +35,7 @@ import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.eval.MultiLabelComparison;
 import org.parasift.train.internal.eval.PairedComparison;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 import picocli.CommandLine.Command;
@@ -137,6 +138,7 @@ public final class CompareCommand extends BaseCommand {
         ObjectNode figures = comparison.toJson();
         String unfair = seen(first.model().manifest(), "A", texts, figures)
                 + seen(second.model().manifest(), "B", texts, figures);
+        ScoresJson.addLeaked(figures, leaked);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, text(texts, comparison, Optional.empty(), leftOut) + sentence + "\n", () -> figures);
@@ -183,7 +185,7 @@ public final class CompareCommand extends BaseCommand {
         story.ifPresent(loss ->
                 figures.putObject("onTopicRecall").put("a", loss.keptBefore()).put("b", loss.keptAfter()));
         String unfair = seen(first.manifest(), "A", corpus, figures) + seen(second.manifest(), "B", corpus, figures);
-        leaked.forEach(figures.putArray("leaked")::add);
+        ScoresJson.addLeaked(figures, leaked);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, names.inReport(text(corpus, comparison, story, leftOut)) + sentence + "\n", () -> figures);

@@ -184,7 +184,7 @@ public final class EvaluateCommand extends BaseCommand {
                 + MultiLabelText.scores(scores, isBrief() ? BRIEF_LABELS : Integer.MAX_VALUE)
                 + WorstMistakes.of(corpus, predictions, isBrief())
                 + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
-        json.write(console, text, () -> ScoresJson.of(scores));
+        json.write(console, text, () -> ScoresJson.addLeaked(ScoresJson.of(scores), leaked));
     }
 
     private Report page(Model scored, Corpus corpus, Evaluation evaluation) {

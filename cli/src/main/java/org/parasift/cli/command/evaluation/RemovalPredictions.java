@@ -3,14 +3,12 @@ package org.parasift.cli.command.evaluation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Decisions;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
 
@@ -62,20 +60,5 @@ final class RemovalPredictions {
     /** Returns a model with other thresholds for its own labels. */
     static Model withThresholds(Model model, DecisionPolicy thresholds) {
         return model.withPolicy(new DecisionPolicy(model.policy().dropLabel(), thresholds.review(), thresholds.drop()));
-    }
-
-    /** Adds the counts of decisions, which the evaluation of more than two labels lacks. */
-    static Evaluation withDecisions(Evaluation own, Model model) {
-        Optional<Evaluation.Decided> decided = own.decided()
-                .or(() -> Optional.of(
-                        new Evaluation.Decided(model.policy(), counts(model, own.predictions()), own.scores())));
-        return new Evaluation(
-                own.scores(),
-                own.articles(),
-                own.paragraphs(),
-                own.predictions(),
-                own.leaked(),
-                own.baselines(),
-                decided);
     }
 }

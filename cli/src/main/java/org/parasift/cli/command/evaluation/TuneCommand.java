@@ -32,6 +32,7 @@ import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.eval.Tuning;
 import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -150,9 +151,8 @@ public final class TuneCommand extends BaseCommand {
         Corpus corpus = given.spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, ModelImpl.of(old).recipe(), corpus);
-        Evaluation scored = Evaluation.of(ParagraphClassifier.of(old), corpus, Intervals.NONE);
-        Evaluation evaluation = RemovalPredictions.withDecisions(scored, old);
-        List<Prediction> predictions = Predictions.forAnyThreshold(old, scored.predictions());
+        Evaluation evaluation = Evaluation.of(ParagraphClassifier.of(old), corpus, Intervals.NONE);
+        List<Prediction> predictions = Predictions.forAnyThreshold(old, evaluation.predictions());
         List<Prediction> removals = RemovalPredictions.of(old, predictions);
         List<String> found = predictions.stream()
                 .map(row -> row.example().label())
@@ -239,7 +239,7 @@ public final class TuneCommand extends BaseCommand {
             Corpus corpus, Model old, Tuning tuning, Evaluation evaluation, Optional<Tuning> best) {
         ObjectNode figures = tuning.toJson();
         TrainedOn.files(old, corpus).forEach(figures.putArray("trainedOn")::add);
-        evaluation.leaked().forEach(figures.putArray("leaked")::add);
+        ScoresJson.addLeaked(figures, evaluation.leaked());
         evaluation
                 .decided()
                 .ifPresent(before -> figures.putObject("before")

@@ -239,11 +239,13 @@ class DecisionCommandsTest {
         assertThat(Run.in(root, rows, "evaluate", "-", "-m", model).out())
                 .contains("12 paragraphs scored", "excluded: 5 articles that the model was trained on: 000_");
         for (Object[] verb : new Object[][] {
+            {"evaluate", "-", "-m", model, "--json", "-"},
             {"tune", "-", "-m", model, "--min-kept", "0.9", "--json", "-"},
             {"compare", model, model, "-", "--json", "-"}
         }) {
-            assertThat(JSON.readTree(Run.in(root, rows, verb).out()).path("leaked"))
-                    .hasSize(5);
+            JsonNode leaked = JSON.readTree(Run.in(root, rows, verb).out()).path("leaked");
+            assertThat(leaked.path("count").asInt()).isEqualTo(5);
+            assertThat(leaked.path("articles")).hasSize(5);
         }
         // Other bytes, the same articles: nothing is left that the model does not know.
         Run all = Run.in(root, known + "\n", "tune", "-", "-m", model, "--min-kept", "0.9");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,13 @@ class LabelNamesCommandsTest {
         Path geopolitics = renamed("paragraphs-test.csv", "geopolitics", "spam");
 
         assertThat(ofOwn.at("/perLabel/drop")).isNotEmpty().isEqualTo(anyTopic.at("/perLabel/spam"));
-        assertThat(ofOwn.at("/decisions/f1")).isEqualTo(anyTopic.at("/decisions/f1"));
+        for (String key :
+                List.of("/decisions", "/kept", "/recallAtKept995", "/interval95/kept", "/interval95/recallAtKept")) {
+            assertThat(ofOwn.at(key))
+                    .as(key)
+                    .isNotEqualTo(MissingNode.getInstance())
+                    .isEqualTo(anyTopic.at(key));
+        }
         assertThat(json(run("evaluate", geopolitics, "--json=-").out()).get("decisions"))
                 .isEqualTo(json(run("evaluate", standard, "--json=-").out()).get("decisions"));
         assertThat(run("evaluate", own).err()).contains("--drop-label says which");

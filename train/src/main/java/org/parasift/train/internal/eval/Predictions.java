@@ -15,6 +15,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.metrics.ConfusionMatrix;
@@ -96,6 +97,13 @@ public final class Predictions {
             }
         }
         return byLabel;
+    }
+
+    /** Returns the label that the scores of an evaluation's decisions have for the removed rows. */
+    public static String removedLabel(Evaluation evaluation, Evaluation.Decided decided) {
+        boolean hasOwnLabels =
+                decided.scores().labels().equals(evaluation.scores().labels());
+        return hasOwnLabels ? decided.policy().dropLabel() : Baselines.SPAM;
     }
 
     static List<Example> examples(List<Prediction> predictions) {

@@ -1,16 +1,14 @@
 package org.parasift.train.internal.eval;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.metrics.Baselines;
 
 /** Formats scores and decisions as JSON, with a stable key order and six decimals. */
 public final class ScoresJson {
@@ -20,13 +18,16 @@ public final class ScoresJson {
     public static ObjectNode of(Evaluation of) {
         ObjectNode json = withRows(of(of.scores()), of);
         of.decided()
-                .ifPresent(decided ->
-                        add(json.putObject("decisions"), decided.policy(), decided.counts(), decided.scores()));
-        ArrayNode copies =
-                json.putObject("leaked").put("count", of.leaked().size()).putArray("articles");
-        of.leaked().forEach(copies::add);
+                .ifPresent(decided -> add(json.putObject("decisions"), decided, Predictions.removedLabel(of, decided)));
+        addLeaked(json, of.leaked());
         ObjectNode rules = json.putObject("baselines");
         of.baselines().forEach((name, rule) -> rules.set(name, withRows(of(rule), of)));
+        return json;
+    }
+
+    /** Adds the member {@code leaked}, with the articles or texts that a model was trained on. */
+    public static ObjectNode addLeaked(ObjectNode json, Collection<String> ids) {
+        ids.forEach(json.putObject("leaked").put("count", ids.size()).putArray("articles")::add);
         return json;
     }
 
@@ -72,7 +73,7 @@ public final class ScoresJson {
         json.put("averagePrecision", round(of.averagePrecision()));
         json.put("brier", round(of.brier()));
         json.put("ece", round(of.ece()));
-        if (of.labels().size() == 2 && of.labels().contains(Baselines.SPAM)) {
+        if (of.intervals().containsKey("kept")) {
             json.put("kept", round(of.kept()));
             json.put("recallAtKept995", round(of.recallAtKept()));
         }
@@ -82,12 +83,15 @@ public final class ScoresJson {
     }
 
     /** Formats the effect of the thresholds, with intervals. */
-    static void add(ObjectNode json, DecisionPolicy policy, Decisions counts, Scores scores) {
-        json.put("review", policy.review()).put("drop", policy.drop());
+    private static void add(ObjectNode json, Evaluation.Decided decided, String removedLabel) {
+        Decisions counts = decided.counts();
+        Scores scores = decided.scores();
+        json.put("review", decided.policy().review())
+                .put("drop", decided.policy().drop());
         add(json, counts);
         json.put("f1", round(counts.f1())).put("reviewedShare", round(counts.reviewedShare()));
         ObjectNode intervals = json.putObject("interval95");
-        interval(intervals, "f1", scores.intervals().get("f1 " + policy.dropLabel()));
+        interval(intervals, "f1", scores.intervals().get("f1 " + removedLabel));
         interval(intervals, "kept", scores.intervals().get("kept"));
     }
 
