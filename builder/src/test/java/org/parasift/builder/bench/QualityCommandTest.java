@@ -58,7 +58,6 @@ class QualityCommandTest {
                         "Errors by kind",
                         "Other languages",
                         "Whole pages by language",
-                        "Hand-set rules",
                         "Spliced articles",
                         "Seeds",
                         "Pages from other collections",
@@ -105,7 +104,9 @@ class QualityCommandTest {
     @Test
     void theAblationOptionGivesTheRowsOfCosts(@TempDir Path folder) throws IOException {
         Path data = data(folder.resolve("data"));
-        JsonNode rows = tables("costs", data).get(0).get("rows");
+        JsonNode costs = tables("costs", data);
+        assertThat(costs.findValuesAsText("title")).contains("Hand-set rules");
+        JsonNode rows = costs.get(0).get("rows");
         assertThat(rows.findValuesAsText("Recipe"))
                 .startsWith("all parts", "without words")
                 .contains("without cohesion", "without recurrent layers");

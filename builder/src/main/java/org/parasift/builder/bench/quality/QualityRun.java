@@ -44,7 +44,6 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         ParagraphClassifier classifier =
                 ParagraphClassifier.of(ParagraphClassifier.builtIn().model().anySubject());
         Map<String, List<Prediction>> sets = articles.predict(classifier);
-        Ablation variants = new Ablation(articles, seed);
         UnseenData unseen = new UnseenData(classifier, seed);
         TrainingTables training = new TrainingTables(folder, labels, classifier, quick, seed);
 
@@ -60,7 +59,6 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         tables.add(DetailTables.kinds(sets));
         progress.accept("other languages");
         tables.addAll(training.otherLanguages(hashes));
-        tables.add(variants.rules());
         tables.add(spliced(articles, classifier));
         if (Files.exists(folder.resolve(DevelopmentComparison.UNRELATED))) {
             progress.accept("advertisements and soft news");
@@ -75,7 +73,7 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
             tables.add(unseen.pages(pages));
         }
         if (ablation) {
-            tables.add(variants.inputs(progress));
+            tables.add(new Ablation(articles, seed).inputs(progress));
         }
         tables.add(DetailTables.worst(sets, classifier));
 
