@@ -262,24 +262,21 @@ def table(title: str, text: str, rows: list[Record], column: str, group: str | N
 
 
 def finding(labels: list[Record], grams: list[Record], text_speed: list[Record], page_speed: list[Record]) -> str:
-    def versus(rows: list[Record], column: str, digits: int) -> str:
-        def value(row: Record) -> Any:
-            return row[column]["value"] if isinstance(row[column], dict) else row[column]
+    """Compares Parasift, the first row, with the best other tool. Its scores on web pages count only if held out."""
 
-        best = max(rows[1:], key=value)
-        return f"{fixed(value(rows[0]), digits)} against {fixed(value(best), digits)} ({best['System']})"
+    def versus(rows: list[Record], column: str) -> str:
+        best = max(rows[1:], key=lambda row: row[column]["value"])
+        ours, theirs = (fixed(row[column]["value"], 3) for row in (rows[0], best))
+        return f"{ours}, and the best other tool's {theirs} ({best['System']})"
 
-    every, first = ([row for row in grams if row["Pages"].startswith(group)] for group in ("All", "Not"))
-    pages = (
-        f"{versus(first, 'F1', 3)} on the sites not used for development, and {versus(every, 'F1', 3)} on all sites"
-        if first
-        else f"{versus(every, 'F1', 3)} on Parasift's training data"
-    )
-    return (
-        f"Compared with the best other tool, Parasift's spam F1 on text is {versus(labels, 'Spam F1', 3)}."
-        f" Its F1 on web pages is {pages}. In MB/s, its speed is"
-        f" {versus(text_speed, SPEED, 1)} on text and {versus(page_speed, SPEED, 1)} on web pages."
-    )
+    def fastest(rows: list[Record]) -> str:
+        return str(max(rows, key=lambda row: row[SPEED])["System"])
+
+    sentences = [f"On text, Parasift's spam F1 is {versus(labels, 'Spam F1')}."]
+    if held_out := [row for row in grams if row["Pages"].startswith("Not")]:
+        sentences.append(f"On web pages, its F1 is {versus(held_out, 'F1')}.")
+    sentences.append(f"The fastest tool on web pages is {fastest(page_speed)}, and on text {fastest(text_speed)}.")
+    return " ".join(sentences)
 
 
 def fixed(value: float, digits: int) -> str:

@@ -78,3 +78,18 @@ def test_fasttext_is_skipped_without_training_lines():
 def test_chart_labels_are_rounded_like_the_table():
     table = peers.table("Speed", "", [{"System": "Parasift", "MB/s": 4.35}], "MB/s", None)
     assert table["chart"]["bars"][0]["text"] == "4.4"
+
+
+@pytest.mark.parametrize(("pages", "held_out"), [("Not used for development (1)", True), ("All (1)", False)])
+def test_the_finding_omits_training_scores(pages, held_out):
+    def rows(column, ours, theirs):
+        return [
+            {"Pages": pages, "System": "Parasift", column: ours},
+            {"Pages": pages, "System": "other", column: theirs},
+        ]
+
+    labels, grams = rows("Spam F1", {"value": 0.9}, {"value": 0.8}), rows("F1", {"value": 0.6}, {"value": 0.7})
+    finding = peers.finding(labels, grams, rows("MB/s", 2, 1), rows("MB/s", 1, 2))
+    assert finding.startswith("On text, Parasift's spam F1 is 0.900, and the best other tool's 0.800 (other).")
+    assert ("its F1 is 0.600, and the best other tool's 0.700 (other)" in finding) == held_out
+    assert finding.endswith("on web pages is other, and on text Parasift.")

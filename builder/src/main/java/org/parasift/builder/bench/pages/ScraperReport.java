@@ -62,7 +62,7 @@ final class ScraperReport {
                         count(ours, score -> score.retention().isRuined()));
     }
 
-    /** Says in the finding and above each table that the model was trained on the pages. */
+    /** Says before the finding and above each table that the model was trained on the pages. */
     static ScoreReport asTrainingScores(ScoreReport report) {
         String note = "Parasift's figures are training scores: the model was trained on these pages.";
         List<Table> tables = report.tables().stream()
@@ -70,7 +70,7 @@ final class ScraperReport {
                         new Table(table.title(), note + " " + table.text(), table.head(), table.rows(), table.chart()))
                 .toList();
         return new ScoreReport(
-                report.name(), report.title(), tables, report.hashes(), report.input(), report.finding() + " " + note);
+                report.name(), report.title(), tables, report.hashes(), report.input(), note + " " + report.finding());
     }
 
     private static Table byLanguage(List<TextScore> scores) {

@@ -88,7 +88,7 @@ class ScraperBenchmarkTest {
 
         Model trained = builtIn.withManifest(Map.of("data.sha256.pages.jsonl", "0"));
         ScoreReport report = ScraperBenchmark.reportOf(trained, corpus);
-        assertThat(report.finding()).contains("training scores");
+        assertThat(report.finding()).startsWith("Parasift's figures are training scores");
         assertThat(report.tables()).isNotEmpty().allMatch(table -> table.text().contains("training scores"));
     }
 
