@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.bench.report.IndexPage;
 import org.parasift.bench.report.Reports;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.StoredReport;
@@ -102,7 +100,7 @@ class RenderCommandTest {
     }
 
     @Test
-    void everyPublishedReportHasAFindingAndAChartOnTheIndex() throws IOException {
+    void everyPublishedReportHasAFindingAChartAndALinkOnTheIndex() throws IOException {
         List<Path> published;
         try (Stream<Path> files = Files.list(Reports.root().resolve("bench/reports"))) {
             published = files.filter(file -> file.toString().endsWith(".json")).toList();
@@ -115,36 +113,8 @@ class RenderCommandTest {
         for (Path json : published) {
             StoredReport report = StoredReport.read(json);
             assertThat(report.page().finding()).as(report.stem()).containsPattern("\\d.*\\.$");
-            assertThat(index).contains("(" + report.stem() + ".md)", "(charts/" + report.stem() + "-");
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"blind, true, true", "html, true, false", "templates, false, true", "accuracy, false, false"})
-    void indexMarksOptimisticAndModelLabelledFindings(String name, boolean optimistic, boolean modelLabelled)
-            throws IOException {
-        Files.copy(Reports.root().resolve("bench/reports/" + name + ".json"), folder.resolve(name + ".json"));
-        assertThat(run("render", folder.toString())).as("%s", out).isZero();
-        String markdown = Files.readString(folder.resolve("index.md"));
-        String html = Files.readString(folder.resolve("index.html"));
-        assertThat(markdown.contains(".[†](../../docs/reference/results.md#bias)"))
-                .isEqualTo(optimistic);
-        assertThat(html.contains("results.md#bias\">†</a>")).isEqualTo(optimistic);
-        assertThat(List.of(markdown, html)).allMatch(page -> page.contains("are model-labelled.") == modelLabelled);
-    }
-
-    @Test
-    void indexRepeatsTheBiasNoteOfAReportsFirstTable() throws IOException {
-        try (Stream<Path> files = Files.list(Reports.root().resolve("bench/reports"))) {
-            for (Path json :
-                    files.filter(file -> file.toString().endsWith(".json")).toList()) {
-                StoredReport report = StoredReport.read(json);
-                if (report.page().tables().get(0).text().contains("results.md#bias")) {
-                    assertThat(new IndexPage(List.of(report)).markdown())
-                            .as(report.stem())
-                            .contains("[†](");
-                }
-            }
+            assertThat(report.page().charts(report.stem())).as(report.stem()).isNotEmpty();
+            assertThat(index).containsOnlyOnce("(" + report.stem() + ".md)");
         }
     }
 

@@ -18,7 +18,7 @@ import org.parasift.io.internal.data.JsonWriter;
  *
  * @param name the bench command that measures it, which is also the stem of its files
  * @param title the page title
- * @param tables in page order; the first chart also appears on the index page
+ * @param tables in page order
  * @param hashes the SHA-256 of each input file, by name
  * @param input a description of the input
  * @param finding the main result in one sentence, computed from the data, or empty
@@ -36,7 +36,7 @@ public record ScoreReport(
         this(name, title, tables, hashes, input, "");
     }
 
-    /** Returns a copy with a one-sentence finding, which leads the page and appears on the index page. */
+    /** Returns a copy with a one-sentence finding, which leads the page. */
     public ScoreReport withFinding(String sentence) {
         return new ScoreReport(name, title, tables, hashes, input, sentence);
     }

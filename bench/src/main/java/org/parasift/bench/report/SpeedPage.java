@@ -24,7 +24,7 @@ public final class SpeedPage {
             "EndToEnd", "End-to-end speed");
 
     /** The stored name of the accuracy column. */
-    private static final String ACCURACY = "right";
+    static final String ACCURACY = "right";
 
     private SpeedPage() {}
 
@@ -81,7 +81,7 @@ public final class SpeedPage {
     }
 
     /** Names the causes of error that the error bars do not show, if there are any. */
-    private static Optional<String> unreliability(Report report) {
+    static Optional<String> unreliability(Report report) {
         List<String> reasons = new ArrayList<>();
         if (report.run().busy()) {
             reasons.add("the machine was busy");

@@ -7,14 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A report's JSON file of either kind, laid out as a page.
  *
  * @param stem the file name without {@code .json}
- * @param isSpeed whether the file is a {@link Report} rather than a {@link ScoreReport}
+ * @param speeds the measurements, if the file is a {@link Report} rather than a {@link ScoreReport}
  */
-public record StoredReport(String stem, ReportPage page, boolean isSpeed) {
+public record StoredReport(String stem, ReportPage page, Optional<Report> speeds) {
     /**
      * Reads a report, together with {@code STEM-notes.md} if that file exists.
      *
@@ -30,11 +31,12 @@ public record StoredReport(String stem, ReportPage page, boolean isSpeed) {
                 throw new IllegalArgumentException("no \"run\" object");
             }
             if (!json.path("tables").isArray()) {
-                return new StoredReport(stem, SpeedPage.of(Report.read(file)).withNotes(notes), true);
+                Report speeds = Report.read(file);
+                return new StoredReport(stem, SpeedPage.of(speeds).withNotes(notes), Optional.of(speeds));
             }
             ScoreReport report = ScorePages.present(ScoreReport.read(json, stem));
             Map<String, String> conditions = ScoreReport.strings(json.path("run"));
-            return new StoredReport(stem, report.page(conditions).withNotes(notes), false);
+            return new StoredReport(stem, report.page(conditions).withNotes(notes), Optional.empty());
         } catch (JacksonException e) {
             throw Report.notAReport(file, e.getOriginalMessage(), e);
         } catch (IllegalArgumentException e) {
