@@ -15,7 +15,6 @@ from collections.abc import Sequence
 from decimal import ROUND_HALF_UP, Decimal
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any
 
 import parasift
 from line_classifier import CANDIDATES, STORY_RECALL, Classifier, Line, train
