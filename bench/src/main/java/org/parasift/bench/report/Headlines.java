@@ -67,7 +67,7 @@ final class Headlines {
                         report,
                         "Spam F1 on " + count(ARTICLES, condition(report, "Input"))
                                 + "English articles from unseen sites. It weighs the boilerplate lines removed"
- + " against the story lines lost.",
+                                + " against the story lines lost.",
                         figure.apply(rivals.ours()),
                         figure.apply(rivals.baseline()),
                         withOverlap(
