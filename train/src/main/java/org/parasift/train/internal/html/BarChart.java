@@ -47,11 +47,6 @@ public record BarChart(String axis, List<Bar> bars) {
         return draw(true) + "\n" + draw(false) + "\n";
     }
 
-    /** Returns the narrow layout, which has each label above its bar. */
-    public String narrowHtml() {
-        return draw(false) + "\n";
-    }
-
     /** Returns a self-contained SVG file. */
     public String svgFile() {
         String svg = draw(true);
