@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
-import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
@@ -32,16 +31,16 @@ final class BaseInputs {
     private final Model base;
     private final ArticleClassifier anyTopic;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
+    private final Map<Source, List<TunableParagraph>> tunable = new ConcurrentHashMap<>();
 
-    private record Source(Article article, String site, Example.Metadata metadata) {}
+    private record Source(Article article, String site, Example.Metadata metadata) {
+        static Source of(Example row) {
+            return new Source(row.article(), row.site(), row.metadata());
+        }
+    }
 
-    /**
-     * What the base model finds in an article.
-     *
-     * @param inputs the inputs of the correction by paragraph, omitting unsupported languages
-     * @param tunable what the pass for unrelated paragraphs reads before any correction
-     */
-    record Extracted(Map<Integer, TrainingRow.Input> inputs, List<TunableParagraph> tunable) {}
+    /** The base model's inputs by paragraph, omitting unsupported languages. */
+    record Extracted(Map<Integer, TrainingRow.Input> inputs) {}
 
     BaseInputs(ArticleClassifier base) {
         this.base = base.model();
@@ -51,21 +50,20 @@ final class BaseInputs {
     /** Scores the article of some rows, once per instance. */
     Extracted extract(List<Example> article) {
         Example first = article.get(0);
-        Source source = new Source(first.article(), first.site(), first.metadata());
-        return cache.computeIfAbsent(source, absent -> {
-            ArticleScoring scoring = anyTopic.score(first.input());
-            return new Extracted(inputs(scoring), scoring.tunable());
-        });
+        return cache.computeIfAbsent(Source.of(first), absent -> extractUncached(first));
     }
 
-    /** Extracts only the inputs of the correction, for an article that will not be needed again. */
+    /** Returns what the pass for unrelated paragraphs reads in the article of some rows, once per instance. */
+    List<TunableParagraph> tunable(List<Example> article) {
+        Example first = article.get(0);
+        return tunable.computeIfAbsent(
+                Source.of(first), absent -> anyTopic.score(first.input()).tunable());
+    }
+
+    /** Scores the article of a row that will not be needed again. */
     Extracted extractUncached(Example first) {
-        return new Extracted(inputs(anyTopic.score(first.input())), List.of());
-    }
-
-    private static Map<Integer, TrainingRow.Input> inputs(ArticleScoring scoring) {
         Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
-        FineTuningInputs.extract(scoring, (paragraph, score, features, sparse) -> {
+        FineTuningInputs.extract(anyTopic.score(first.input()), (paragraph, score, features, sparse) -> {
             long[] keys =
                     IntStream.range(0, features.size()).mapToLong(features::key).toArray();
             float[] values = new float[sparse];
@@ -74,7 +72,7 @@ final class BaseInputs {
             }
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
-        return inputs;
+        return new Extracted(inputs);
     }
 
     /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */

@@ -48,6 +48,15 @@ public final class FineTuner {
     private final TuningSteps steps;
     private final long seed;
 
+    /** What a model is fitted for. */
+    private sealed interface Purpose {
+        record Storage(Consumer<Example> leftOut) implements Purpose {}
+
+        record Scoring() implements Purpose {}
+
+        record Fold(double dropThreshold) implements Purpose {}
+    }
+
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
      *
@@ -85,7 +94,7 @@ public final class FineTuner {
             return table(corpus).fit(corpus, leftOut);
         }
         List<Example> rows = standard(corpus.counted());
-        Model model = fit(rows, OptionalDouble.empty(), true, leftOut);
+        Model model = fit(rows, new Purpose.Storage(leftOut));
         List<List<Example>> articles = sample(rows);
         List<TrainingRow> named = TuningSteps.trainingRows(
                 articles, articles.stream().map(steps.inputs::extract).toList(), new Recurrence(List.of()));
@@ -122,15 +131,25 @@ public final class FineTuner {
      * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
-        return steps.labels.named(fit(standard(rows), OptionalDouble.empty(), false, leftOut -> {}));
+        return steps.labels.named(fit(standard(rows), new Purpose.Scoring()));
     }
 
     /**
      * Fits one fold of a cross-validation, without analyzing its articles again. It uses the given drop threshold where it
      * would otherwise select one, and teaches the pass for unrelated paragraphs from the base model's analysis.
      */
-    public Model fit(List<Example> rows, double dropThreshold) {
-        return steps.labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), false, leftOut -> {}));
+    public Model fitFold(List<Example> rows, double dropThreshold) {
+        return steps.labels.named(fit(standard(rows), new Purpose.Fold(dropThreshold)));
+    }
+
+    /** Finds what all fits and folds need in one analysis per article. Call it first; without it, folds need a second one. */
+    public void prepareFolds(List<Example> rows) {
+        sample(standard(rows)).parallelStream()
+                .filter(steps.topicLabels::teachParagraphs)
+                .forEach(article -> {
+                    steps.inputs.extract(article);
+                    steps.inputs.tunable(article);
+                });
     }
 
     /** Fits a model for scoring single texts. The rows may be empty. */
@@ -151,8 +170,7 @@ public final class FineTuner {
         return steps.labels.standard(rows);
     }
 
-    private Model fit(
-            List<Example> rows, OptionalDouble dropThreshold, boolean isForStorage, Consumer<Example> leftOut) {
+    private Model fit(List<Example> rows, Purpose purpose) {
         List<List<Example>> articles = sample(rows);
         Recurrence recurrence =
                 new Recurrence(articles.stream().flatMap(List::stream).toList());
@@ -163,7 +181,8 @@ public final class FineTuner {
         List<TrainingRow> paragraphs = TuningSteps.trainingRows(
                 teaching, teaching.stream().map(steps.inputs::extract).toList(), recurrence);
         Model model = TuningSteps.start(
-                steps.topicFit.of(steps.topicLabels.of(shuffled(rows)), isForStorage), paragraphs.size());
+                steps.topicFit.of(steps.topicLabels.of(shuffled(rows)), purpose instanceof Purpose.Storage),
+                paragraphs.size());
         if (paragraphs.isEmpty()) {
             return steps.forPages(model, teaching);
         }
@@ -171,13 +190,16 @@ public final class FineTuner {
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - steps.known.copies(taught).size();
         CorrectionFit fit = steps.correction(newArticles);
+        OptionalDouble dropThreshold =
+                purpose instanceof Purpose.Fold(double drop) ? OptionalDouble.of(drop) : OptionalDouble.empty();
         TuningSteps.Corrected corrected = steps.corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story =
                 TuningSteps.texts(teaching.stream().flatMap(List::stream).toList(), false);
         model = ModelImpl.of(corrected.model()).withTaughtSpam(List.of(), story);
         UnrelatedFit.Reader reader =
-                dropThreshold.isPresent() ? steps.fromBase(corrected) : UnrelatedFit.Reader.of(model);
+                purpose instanceof Purpose.Fold ? steps.fromBase(corrected) : UnrelatedFit.Reader.of(model);
+        Consumer<Example> leftOut = purpose instanceof Purpose.Storage storage ? storage.leftOut : row -> {};
         return steps.forPages(
                 TuningSteps.withUnrelatedPass(
                         model, teaching, reader, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),

@@ -50,9 +50,8 @@ final class TuningSteps {
     TuningSteps(Model start) {
         this.labels = CleaningLabels.of(start);
         this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
-        // With one classifier, the inputs of an article reuse the analysis that found its topic. Templates would hide
-        // the
-        // scores to correct.
+        // Sharing the classifier lets consecutive requests for an article share its analysis.
+        // Templates would hide the scores to correct.
         ArticleClassifier classifier = ArticleClassifier.of(base.withTemplates(SiteTemplates.NONE));
         this.inputs = new BaseInputs(classifier);
         this.topicLabels = new TopicLabels(classifier);
@@ -150,7 +149,7 @@ final class TuningSteps {
                 TrainingRow.Input input = extracted.inputs().get(line);
                 return input != null && corrected.fit.probability(scorer.applyAsDouble(input)) >= drop;
             };
-            return extracted.tunable().stream()
+            return inputs.tunable(article).stream()
                     .filter(paragraph -> !paragraph.lines().stream().allMatch(isRemoved))
                     .toList();
         };

@@ -48,6 +48,7 @@ final class ArticleFit {
         this.ofBase = new BasePredictions(base.model());
         this.known = new LinkedHashSet<>(TrainedOn.leaked(ParagraphClassifier.of(base.model()), corpus));
         this.knowsAllArticles = corpus.counted().stream().allMatch(this::isKnown);
+        tuner.prepareFolds(corpus.counted());
         this.model = tuner.fit(corpus, leftOut::add);
     }
 
@@ -93,7 +94,7 @@ final class ArticleFit {
 
     private Model foldModel(List<Example> rows) {
         double drop = model.policy().drop();
-        return TopicSetting.ofFold(tuner.fit(rows, drop).withDropThreshold(drop), model);
+        return TopicSetting.ofFold(tuner.fitFold(rows, drop).withDropThreshold(drop), model);
     }
 
     /** Evaluates the model by its folds. */

@@ -12,8 +12,8 @@ import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
- * Predicts {@code spam} for the rows that a starting model removes. Each row is classified at most once with the topic filter
- * and once without it. Owned by one thread.
+ * Predicts {@code spam} for the rows that a starting model removes, and caches the predictions with its own topic filter and
+ * without one. Owned by one thread.
  */
 final class BasePredictions {
     private static final List<String> LABELS = CleaningLabels.STANDARD.sorted();
@@ -43,9 +43,10 @@ final class BasePredictions {
         if (!tuned.judgesSubject()) {
             return onAnyTopic(rows);
         }
-        return TopicSetting.correction(tuned).equals(TopicSetting.correction(base))
+        Model corrected = TopicSetting.correctedLike(tuned, base);
+        return corrected.equals(base)
                 ? of(rows)
-                : Fold.decided(TopicSetting.like(tuned, base), LABELS, rows).predictions();
+                : Fold.decided(corrected, LABELS, rows).predictions();
     }
 
     private static List<Prediction> cached(Model model, Map<Example, Prediction> known, List<Example> rows) {

@@ -25,11 +25,6 @@ public final class TopicSetting {
         return lines;
     }
 
-    /** Returns a starting model for comparison, whose filter is off or corrected like that of the tuned one. */
-    public static Model like(Model tuned, Model base) {
-        return tuned.judgesSubject() ? correctedLike(tuned, base) : base.anySubject();
-    }
-
     /** Gives a starting model the correction of a model that was fine-tuned from it. */
     public static Model correctedLike(Model tuned, Model base) {
         return correction(tuned).equals(correction(base))

@@ -101,7 +101,7 @@ class StoryKeepingTest {
         }
         Model tuned = new FineTuner(BASE, 1).fit(rows);
         assertThat(tuned.policy().drop()).isGreaterThan(BASE.policy().drop());
-        assertThat(clean(new FineTuner(BASE, 1).fit(rows, BASE.policy().drop()), article))
+        assertThat(clean(new FineTuner(BASE, 1).fitFold(rows, BASE.policy().drop()), article))
                 .doesNotContain(NOTICE);
         assertThat(new FineTuner(BASE.withDropThreshold(0.6), 1)
                         .fit(rows)

@@ -98,7 +98,7 @@ class UnrelatedFitTest {
     void aFoldCleansAnUnseenArticleLikeTheFullFit() {
         FineTuner tuner = new FineTuner(BASE, 1);
         Model full = tuner.fit(labels());
-        Model fold = tuner.fit(labels(), full.policy().drop());
+        Model fold = tuner.fitFold(labels(), full.policy().drop());
         Article unseen = article(LABELLED);
         assertThat(new LabelAgreement(fold, labels()).unfollowed()).isEmpty();
         assertThat(clean(fold, unseen)).isEqualTo(clean(full, unseen)).isNotEqualTo(clean(BASE, unseen));
