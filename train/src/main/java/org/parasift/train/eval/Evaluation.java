@@ -15,7 +15,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
-import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.eval.Predictions;
 
 /**
  * The scores of a classifier and of the baselines on the same labelled rows.
@@ -155,10 +155,7 @@ public record Evaluation(
     private static Map<String, List<Prediction>> baselinePredictions(
             List<String> labels, List<Prediction> predictions) {
         List<Example> rows = predictions.stream().map(Prediction::example).toList();
-        Map<String, List<Prediction>> all = new TreeMap<>();
-        Baselines.applicable(labels, rows)
-                .forEach((name, rule) -> all.put(name, Prediction.ofRule(labels, rows, rule)));
-        return all;
+        return Predictions.ofBaselines(labels, rows);
     }
 
     private static Intervals ofBaselines(Intervals intervals) {
@@ -169,7 +166,8 @@ public record Evaluation(
      * Scores the decisions that other thresholds make from the same predictions.
      *
      * @param policy the thresholds
-     * @return a copy with another {@link #decided}
+     * @return a copy with another {@link #decided}, which is empty unless the labels are the policy's drop label and one
+     *     other; for more labels, evaluate a classifier with that policy
      */
     public Evaluation withDecisions(DecisionPolicy policy) {
         boolean applies = scores.labels().size() == 2 && scores.labels().contains(policy.dropLabel());

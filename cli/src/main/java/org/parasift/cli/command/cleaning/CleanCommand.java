@@ -365,9 +365,9 @@ public final class CleanCommand extends ArticleCommand {
             if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
             } else {
-                if (resume
-                        && (checkpoint.isOfOtherRun() || OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
-                    into.refuseOtherCheckpoint(checkpoint.isOfOtherRun(), input.readOptions());
+                boolean hasOtherTemplates = resume && checkpoint.isOfOtherRun();
+                if (hasOtherTemplates || (resume && OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
+                    into.refuseOtherCheckpoint(hasOtherTemplates, input.readOptions());
                 }
                 String command = RecordLimit.removeFrom(describeRun());
                 withRecoveryFiles(files -> {
