@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.metrics.Baselines;
 
 /**
@@ -18,6 +18,8 @@ import org.parasift.train.internal.metrics.Baselines;
  * @param seed the random seed of the bootstrap
  */
 record DropLabelScores(List<String> labels, List<String> dropLabels, long seed) {
+    private static final String ON_TOPIC = "on-topic";
+
     /** Adds the on-topic recall to the scores of two labels that lack it, because neither is named {@code spam}. */
     Scores completed(Scores scores, List<Prediction> predictions, Intervals intervals) {
         return hasOneOfTwo() && !labels.contains(Baselines.SPAM) ? withKept(scores, predictions, intervals) : scores;
@@ -66,11 +68,25 @@ record DropLabelScores(List<String> labels, List<String> dropLabels, long seed) 
         List<Prediction> renamed = predictions.stream()
                 .map(row -> renamed(row, predictsSpam.test(row)))
                 .toList();
-        return Scores.of(Predictions.REMOVAL_LABELS, renamed, seed, intervals);
+        return Scores.of(List.of(ON_TOPIC, Baselines.SPAM), renamed, seed, intervals);
     }
 
     private Prediction renamed(Prediction row, boolean predictsSpam) {
-        Prediction removal = Predictions.asRemoval(row, labels, dropLabels);
-        return Predictions.withOutput(removal, Predictions.removalLabel(predictsSpam), removal.probabilities());
+        double spam = Math.min(
+                1,
+                dropLabels.stream()
+                        .mapToDouble(label -> row.probabilities().get(labels.indexOf(label)))
+                        .sum());
+        Example actual = row.example();
+        return new Prediction(
+                actual.withLabel(name(dropLabels.contains(actual.label())), actual.kind(), actual.sure()),
+                name(predictsSpam),
+                List.of(1 - spam, spam),
+                row.mildestAllowed(),
+                row.harshestAllowed());
+    }
+
+    private static String name(boolean isSpam) {
+        return isSpam ? Baselines.SPAM : ON_TOPIC;
     }
 }

@@ -15,7 +15,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
-import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.metrics.Baselines;
 
 /**
  * The scores of a classifier and of the baselines on the same labelled rows.
@@ -155,7 +155,10 @@ public record Evaluation(
     private static Map<String, List<Prediction>> baselinePredictions(
             List<String> labels, List<Prediction> predictions) {
         List<Example> rows = predictions.stream().map(Prediction::example).toList();
-        return Predictions.ofBaselines(labels, rows);
+        Map<String, List<Prediction>> all = new TreeMap<>();
+        Baselines.applicable(labels, rows)
+                .forEach((name, rule) -> all.put(name, Prediction.ofRule(labels, rows, rule)));
+        return all;
     }
 
     private static Intervals ofBaselines(Intervals intervals) {

@@ -24,9 +24,6 @@ import org.parasift.train.internal.metrics.WeightedMetrics;
 
 /** Creates and converts lists of predictions. */
 public final class Predictions {
-    /** The labels of {@link #asRemoval}. */
-    public static final List<String> REMOVAL_LABELS = List.of("on-topic", Baselines.SPAM);
-
     private Predictions() {}
 
     /** Classifies rows like {@link Prediction#of}, but predicts {@code spam} exactly for the rows that cleaning drops. */
@@ -73,31 +70,6 @@ public final class Predictions {
             merged.add(withOutput(source, row.label(), source.probabilities()));
         }
         return merged;
-    }
-
-    /**
-     * Converts a prediction to one for the labels {@code on-topic} and {@code spam}, in that order. The labels to remove count
-     * as spam.
-     */
-    public static Prediction asRemoval(Prediction row, List<String> labels, List<String> dropLabels) {
-        double spam = Math.min(
-                1,
-                dropLabels.stream()
-                        .mapToDouble(label -> row.probabilities().get(labels.indexOf(label)))
-                        .sum());
-        Example actual = row.example();
-        return new Prediction(
-                actual.withLabel(removalLabel(dropLabels.contains(actual.label())), actual.kind(), actual.sure()),
-                removalLabel(dropLabels.contains(row.label())),
-                List.of(1 - spam, spam),
-                // A prediction takes the effect of further labels for a rule, but the sum now includes it.
-                dropLabels.size() > 1 ? Decision.KEEP : row.mildestAllowed(),
-                row.harshestAllowed());
-    }
-
-    /** Returns one of the {@link #REMOVAL_LABELS}. */
-    public static String removalLabel(boolean isRemoved) {
-        return REMOVAL_LABELS.get(isRemoved ? 1 : 0);
     }
 
     /** Returns the predictions of each applicable baseline, by name. */
