@@ -27,7 +27,6 @@ class SlowDocCommands {
     /** Commands that the scripts in {@code .ci} run themselves, and the text that shows it. */
     private static final Map<String, String> IN_CI = Map.of(
             "\\./mvnw (clean )?verify( -P(lint|doclint|slow|spark|,)+)?", "slow_tests verify",
-            "dist/src/test/from-git\\.sh URL", "dist/src/test/from-git.sh",
             "spark-submit .*--class org\\.parasift\\.spark\\.ClassifyCorpus .*",
                     "--class org.parasift.spark.ClassifyCorpus");
 
