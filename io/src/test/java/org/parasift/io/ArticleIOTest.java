@@ -1,6 +1,7 @@
 package org.parasift.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.testing.ZstdAssumption.assumeZstd;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
@@ -118,6 +119,7 @@ class ArticleIOTest {
 
     @Test
     void skippableZstdFramesAreSkipped() throws IOException {
+        assumeZstd();
         byte[] skippable = {0x5E, 0x2A, 0x4D, 0x18, 2, 0, 0, 0, 7, 7};
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         for (String line : List.of("Talks began.\n", "Talks ended.\n")) {

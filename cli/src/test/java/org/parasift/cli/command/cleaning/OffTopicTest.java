@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.parasift.cli.testing.Samples.FOOTBALL;
 import static org.parasift.cli.testing.Samples.TALKS;
 import static org.parasift.cli.testing.Samples.TEASER;
+import static org.parasift.testing.ZstdAssumption.assumeZstdFor;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +65,7 @@ class OffTopicTest {
                 "out.jsonl --skip-off-topic"
             })
     void restoreRebuildsTheInput(String arguments) {
+        assumeZstdFor(arguments);
         String interleaved = "article,paragraph,text\n" + paragraph("b", FOOTBALL, 0) + paragraph("a", TALKS, 0)
                 + paragraph("b", FOOTBALL, 1) + paragraph("a", TALKS, 1);
         Path out = root.resolve(arguments.split(" ", -1)[0]);

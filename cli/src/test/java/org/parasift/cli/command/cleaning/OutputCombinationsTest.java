@@ -3,6 +3,7 @@ package org.parasift.cli.command.cleaning;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.parasift.cli.testing.RandomCorpus.pick;
+import static org.parasift.testing.ZstdAssumption.assumeZstdFor;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -85,7 +86,9 @@ public class OutputCombinationsTest {
         }
 
         private static String file(String name, Random random) {
-            return name + pick(random, FORMATS) + pick(random, COMPRESSIONS);
+            String file = name + pick(random, FORMATS) + pick(random, COMPRESSIONS);
+            assumeZstdFor(file);
+            return file;
         }
     }
 

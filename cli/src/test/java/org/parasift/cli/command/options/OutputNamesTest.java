@@ -2,6 +2,7 @@ package org.parasift.cli.command.options;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.testing.ZstdAssumption.assumeZstdFor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -39,6 +40,7 @@ class OutputNamesTest {
     })
     void theSuffixSelectsFormatAndCompression(String command, String name, String format, String magic)
             throws IOException {
+        assumeZstdFor(name);
         Path out = root.resolve(name);
         assertThat(Run.in(root, Samples.csv(), command, "-", "-o", out).code()).isZero();
         assertThat(HexFormat.of().formatHex(Files.readAllBytes(out))).startsWith(magic);
@@ -95,6 +97,7 @@ class OutputNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"out.json.gz", "out.csv.zst"})
     void aResumedCompressedRunGivesTheSameBytes(String name) throws IOException {
+        assumeZstdFor(name);
         StringBuilder input = new StringBuilder();
         for (int i = 0; i < 60; i++) {
             String line = Samples.line("r" + i, i % 3 == 0 ? Samples.FOOTBALL : Samples.TALKS);

@@ -2,6 +2,7 @@ package org.parasift.io.internal.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.parasift.testing.ZstdAssumption.assumeZstd;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -274,6 +275,7 @@ class DecompressionTest {
     }
 
     private static byte[] zstd(byte[] bytes) throws IOException {
+        assumeZstd();
         return packed(bytes, Zstandard::compress);
     }
 

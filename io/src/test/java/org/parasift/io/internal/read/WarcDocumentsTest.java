@@ -1,6 +1,7 @@
 package org.parasift.io.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.testing.ZstdAssumption.assumeZstd;
 
 import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayInputStream;
@@ -409,6 +410,7 @@ class WarcDocumentsTest {
 
     @Test
     void thePageBeforeATruncatedZstdFrameIsRead() throws IOException {
+        assumeZstd();
         byte[] frame = Zstd.compress(LAST);
         byte[] file = concat(frame, Arrays.copyOf(frame, frame.length / 2));
         try (WarcDocuments documents = open(Decompression.open(new ByteArrayInputStream(file), "c.warc.zst", 100))) {
