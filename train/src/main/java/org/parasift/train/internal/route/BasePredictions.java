@@ -2,7 +2,6 @@ package org.parasift.train.internal.route;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Example;
@@ -21,8 +20,8 @@ final class BasePredictions {
     private final Model base;
 
     // Compared by identity, because the hash code of a row covers its whole article.
-    private final Map<Example, Prediction> filtered = new IdentityHashMap<>();
-    private final Map<Example, Prediction> unfiltered = new IdentityHashMap<>();
+    private final IdentityHashMap<Example, Prediction> filtered = new IdentityHashMap<>();
+    private final IdentityHashMap<Example, Prediction> unfiltered = new IdentityHashMap<>();
 
     BasePredictions(Model base) {
         this.base = base;
@@ -49,7 +48,8 @@ final class BasePredictions {
                 : Fold.decided(corrected, LABELS, rows).predictions();
     }
 
-    private static List<Prediction> cached(Model model, Map<Example, Prediction> known, List<Example> rows) {
+    private static List<Prediction> cached(
+            Model model, IdentityHashMap<Example, Prediction> known, List<Example> rows) {
         List<Example> missing =
                 rows.stream().filter(row -> !known.containsKey(row)).toList();
         Fold.decided(model, LABELS, missing).predictions().forEach(row -> known.put(row.example(), row));
