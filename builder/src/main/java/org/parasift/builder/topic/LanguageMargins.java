@@ -12,7 +12,7 @@ import org.parasift.train.internal.settings.Settings;
 
 /**
  * Selects the built-in topic model's margins from the out-of-fold log-odds of on-topic articles. See
- * docs/internals/methods.md.
+ * builder/docs/methods.md.
  *
  * <p>No language has enough articles to locate its lowest scores. So each contributes only an offset from its mean, and the
  * lowest scores of all languages together set a common margin.
