@@ -16,6 +16,25 @@
  *   <li>Releases up to 0.3.0: {@code StrictStorySentences} serves a second stage without {@code VoiceColumns}.
  * </ul>
  *
+ * <p>Tree models have all the rules for text in {@code FixedRule}. One without the section {@code LGID} identifies 50 languages by
+ * rules. It protects mixed and wrongly decoded text, but does not remove English lines from articles in other languages.
+ *
+ * <p>These steps adjust a score before the topic and fine-tuning do. They use sections of the model file, which
+ * docs/internals/model-format.md describes:
+ *
+ * <ol>
+ *   <li>In a text of two or more paragraphs, {@code CTXT} replaces the scores for boilerplate and for text from unrelated
+ *       articles.
+ *   <li>With {@code LINE} and no {@code site-memory} in the recipe, a stored line adds 2.1 to the boilerplate score. Its key
+ *       starts from {@code key("line:")}, with one step per token hash, or {@code key("0")} for a number. Per-site keys are
+ *       {@code step(line, key("site:" + name))}, with the name in lower case or empty.
+ *   <li>Models with {@code CTXT} score Markdown without its syntax. Unless its trees have the {@code LayoutColumns}, they add
+ *       the fixed weights in {@code LineForm}, except in hard-wrapped text.
+ * </ol>
+ *
+ * <p>A stored fine-tuning corrects the higher of the two scores, and shifts the other by the same amount. It can change the
+ * decisions of the topic filter.
+ *
  * <p>The design has these reasons:
  *
  * <ul>

@@ -24,7 +24,7 @@ import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.vectors.VectorTable;
 
-/** Lists every feature family with its syntax, as the guide to features shows it. Register a new family here. */
+/** Lists every feature family with its syntax. Register a new family here. */
 enum FamilySyntax {
     WORDS("words [orders=1,2] [edges=yes]"),
     CHARS("chars orders=3,4"),
@@ -37,11 +37,16 @@ enum FamilySyntax {
     REPETITION("repetition"),
     COHESION("cohesion"),
 
-    // Only tree models have the rest.
+    // Only tree models have the rest, so the guide to features omits them. The first four need the model's learned data.
+    /** Word-vector similarity to the rest of the article. */
     MEANING("meaning"),
+    /** The same for groups of paragraphs. */
     PASSAGES("passages"),
+    /** Lines seen in other articles. */
     SITE_MEMORY("site-memory"),
+    /** The scores of linear models, optionally also for the article and the adjacent paragraphs. */
     TEXT_SCORES("text-scores names=a,b [article=a] [around=b]"),
+    /** Selected n-grams, each as a hexadecimal key and a URL-encoded name. */
     TERMS("terms 1f=word:read+more");
 
     private final String usage;

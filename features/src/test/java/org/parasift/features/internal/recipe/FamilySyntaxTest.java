@@ -25,7 +25,7 @@ class FamilySyntaxTest {
     }
 
     @Test
-    void theGuideListsEveryFamily() throws IOException {
+    void theGuideListsEveryFamilyExceptThoseOfTreeModels() throws IOException {
         String guide = Files.readString(Path.of("../docs/guides/features.md"));
         List<String> listed = Pattern.compile("(?m)^\\| `([^`]+)` \\|")
                 .matcher(guide)
@@ -34,6 +34,7 @@ class FamilySyntaxTest {
                 .toList();
         assertThat(listed)
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(FamilySyntax.values())
+                        .takeWhile(family -> family != FamilySyntax.MEANING)
                         .map(FamilySyntax::usage)
                         .toList());
     }
