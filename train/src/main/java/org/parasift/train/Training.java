@@ -60,7 +60,7 @@ import org.tribuo.classification.Label;
  * </ul>
  *
  * <p>The methods that set an option change this object and return it, so it is not thread-safe. The same data and options
- * give the same model on any machine.
+ * give the same model, except that another kind of processor may change its last digits.
  */
 public final class Training {
     private final TrainingData data;

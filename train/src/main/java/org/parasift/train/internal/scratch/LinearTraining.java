@@ -33,7 +33,7 @@ import org.parasift.train.internal.result.TrainingManifest;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
- * Cross-validates, calibrates and fits a model on the counted rows. The same data and options give the same model on any machine.
+ * Cross-validates, calibrates and fits a model on the counted rows. The same data and options give the same model.
  *
  * @param fitted the first folds, which are already fitted
  */
