@@ -125,7 +125,7 @@ class TextClassifier:
         self.anyway = anyway
 
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
-        """Trains a model. Blank and missing texts are skipped with a warning.
+        """Trains a model. Blank and missing texts are skipped with a warning. A missing label is an error.
 
         Args:
             X: The texts.

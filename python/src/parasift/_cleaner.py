@@ -39,6 +39,8 @@ class Cleaner:
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         The title is evidence of the topic. The site, a name, URL or metadata dict, selects the templates.
+        A ParasiftWarning is issued if the site does not fit the templates. Only the first text with a site and
+        the first without one are checked.
         """
         return self._cleaned(text, self._answer(Request(), text, title, site))
 
@@ -74,6 +76,7 @@ class Cleaner:
         A missing text has the outcome "no-text". With errors="keep", an article that fails is
         returned unchanged with the outcome "error", instead of raising RecordError.
         With spans=False, no time is spent on finding reasons, and the spans of every result are empty.
+        If the iterable raises an exception, the results of all earlier texts are yielded first.
         """
         if errors not in ("raise", "keep"):
             raise ValueError(f"errors is {errors!r} (expected 'raise' or 'keep')")
@@ -95,6 +98,7 @@ class Cleaner:
 
         An article that is not about geopolitics is all spam, unless the cleaner has any_topic=True.
         A missing text has no paragraphs.
+        If the iterable raises an exception, the results of all earlier texts are yielded first.
         """
         rows = _batches.rows(texts, titles=titles, sites=sites)
         answers = self._answers(rows, Request(html, classify=True), _batches.count(texts))
@@ -117,6 +121,9 @@ class Cleaner:
         The table is a pandas or polars DataFrame, an Arrow Table or a Hugging Face Dataset, according to
         the library of the texts. For a list, or a pandas array or index, it is a dict of lists. Missing texts
         stay missing. A Series gives a frame with its index, by which titles and sites that are Series are aligned.
+
+        polars, Arrow and Hugging Face tables can hold only valid text. In these, a lone surrogate becomes U+FFFD,
+        and a failed input that is not a string becomes null.
 
         Inside Dataset.map, the dict replaces only the column "text". Any other name that the dataset has already
         gets the prefix "parasift_".

@@ -23,6 +23,9 @@ class ParasiftFilter(BaseFilter):
     results as "parasift_outcome" and so on. Dropped documents go to the exclusion writer with their
     original text. A document that cannot be processed is logged and passed on unchanged, with the
     outcome "error".
+
+    title_key and site_key name other metadata fields for the title and the site. The result
+    "parasift_topic_probability" is NaN if the topic was not checked.
     """
 
     name = "Parasift"

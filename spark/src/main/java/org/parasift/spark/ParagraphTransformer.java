@@ -172,7 +172,12 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return dropThreshold;
     }
 
-    /** Sets the site templates to add to the model: a file on the driver, or any Hadoop path. */
+    /**
+     * Sets the site templates to add to the model: a file on the driver, or any Hadoop path.
+     *
+     * <p>After a query, the driver logs a warning if the sites of the templates do not match those of the rows. RDD
+     * actions do not trigger that check.
+     */
     public ParagraphTransformer setTemplates(String file) {
         set(templates, file);
         return this;

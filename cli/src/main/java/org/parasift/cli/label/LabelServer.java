@@ -30,6 +30,8 @@ import org.parasift.train.internal.data.CommandLineMessage;
  * carry. The {@code Host} header must name this machine, which prevents DNS rebinding, and {@code Origin} must be the
  * page itself. The Content-Security-Policy allows only the page's own three files and forbids turning text into
  * markup.
+ *
+ * <p>The key is not stored in a cookie, because browsers would send that to every port on the machine.
  */
 public final class LabelServer implements AutoCloseable {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"

@@ -17,6 +17,9 @@ import java.util.Objects;
  *   <li>{@code parasift.inputBytes}: the size of the input, if the arguments do not name it.
  *   <li>{@code parasift.spark}: the folder with Spark's settings, if the program is the Spark job.
  * </ul>
+ *
+ * <p>The shell, Windows and Python launchers all run this class first. The shell launcher remembers the answer for
+ * command lines that name only small files.
  */
 final class JvmOptions {
     private static final List<String> COMMON = List.of(

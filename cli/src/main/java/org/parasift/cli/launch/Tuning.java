@@ -8,7 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The options for the compiler and the heap that suit each kind of run. None of them changes a result. */
+/**
+ * The options for the compiler and the heap that suit each kind of run. None of them changes a result.
+ *
+ * <p>A small input gets only the quick compiler. The limit depends on the command:
+ *
+ * <ul>
+ *   <li>32 MB for {@code clean}, {@code classify}, {@code explain}, {@code predict}, {@code restore}, {@code templates}
+ *       and {@code tokenize}.
+ *   <li>4 MB for {@code evaluate}, {@code compare} and {@code tune}.
+ *   <li>1 MB for {@code train} and {@code train-topic}.
+ * </ul>
+ *
+ * <p>An input of unknown size, such as a pipe, counts as large.
+ */
 enum Tuning {
     /** The optimizing compiler and its profiling would take more time than they save. */
     SHORT(

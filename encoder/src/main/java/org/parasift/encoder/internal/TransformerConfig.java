@@ -15,6 +15,11 @@ import java.util.Optional;
 /**
  * How an encoder's first module prepares a text.
  *
+ * <p>The length limit is {@code max_seq_length} in {@code sentence_bert_config.json}, unless the tokenizer options in
+ * that file set one. Next come the truncation in {@code tokenizer.json}, but only in a converted folder, and
+ * {@code model_max_length} in {@code tokenizer_config.json}. The number of positions in {@code config.json} caps all of
+ * these. Without any of them, the limit is 512.
+ *
  * @param maxTokens the length limit, including special tokens
  * @param lowerCase whether a text is converted to lower case before it is tokenized
  */

@@ -32,6 +32,9 @@ import org.tribuo.provenance.TrainerProvenance;
  * named {@code trainer}, or else the only trainer that no other component refers to. Immutable and thread-safe.
  *
  * <p>Reading a configuration instantiates the classes it names and can load other files. Read only files that you trust.
+ *
+ * <p>Creating an instance turns off the loggers {@code org.tribuo} and {@code com.oracle.labs.mlrg.olcut}, unless you
+ * have set their levels.
  */
 public final class TrainerConfig {
     private static final String DEFAULT_NAME = "trainer";

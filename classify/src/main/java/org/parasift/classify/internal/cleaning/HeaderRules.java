@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.classifier.ExportedHeader;
 import org.parasift.classify.internal.cleaning.PhraseRules.Phrase;
 
-/** Applies phrase rules to what an export has about an article besides its text. */
+/**
+ * Applies phrase rules to what an export has about an article besides its text.
+ *
+ * <p>Keep and drop phrases apply to a headline that is written above the text, and never change the field {@code title}.
+ * The removal log does not list a dropped headline.
+ */
 record HeaderRules(ExportedHeader header, PhraseRules rules) {
     /**
      * Returns the title without the lines that are dropped, or empty if there is no headline.

@@ -93,7 +93,11 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                 export.merge(paragraphs, model, false, kind), export.merge(segments, model, divided, kind));
     }
 
-    /** Drops every paragraph, because the user has marked the article as off-topic. */
+    /**
+     * Drops every paragraph, because the user has marked the article as off-topic.
+     *
+     * <p>The article keeps the model's own topic probability.
+     */
     Predictions excluded(List<String> dropLabels) {
         List<Entry> dropped = new ArrayList<>(paragraphs.size());
         for (Entry entry : paragraphs) {

@@ -23,7 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keeps POSIX owners, permissions and access control lists. File systems without them keep their defaults. */
+/**
+ * Keeps POSIX owners, permissions and access control lists. File systems without them keep their defaults.
+ *
+ * <p>The setuid and setgid bits are not kept.
+ */
 public final class FileAccess {
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> GROUP_FILE = PosixFilePermissions.fromString("rw-rw----");

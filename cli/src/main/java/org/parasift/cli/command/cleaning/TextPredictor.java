@@ -62,7 +62,11 @@ sealed interface TextPredictor {
     /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
     PredictedRows.Result predict(InputDocument.Text text);
 
-    /** Returns the result for a blank text if all probabilities are wanted. */
+    /**
+     * Returns the result for a blank text if all probabilities are wanted.
+     *
+     * <p>Its probabilities are 0, except that a multi-label model gives its prior.
+     */
     default PredictedRows.Result ofBlank(InputDocument.Text text) {
         return predict(text);
     }

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams the rows of a Parquet file, after a header row. Parquet's own library decodes and assembles the columns. Its
  * file reader requires Hadoop, so this class and {@link ParquetPages} locate the pages instead.
+ *
+ * <p>That reader also does not limit the decompressed size of a page.
  */
 public final class ParquetRows implements RowSource {
     private static final int TAIL = 8;

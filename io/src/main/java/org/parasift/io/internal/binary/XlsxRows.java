@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams the rows of the visible sheets in an Excel workbook (ECMA-376). Formulas give their stored results. Hidden
  * rows and columns are part of their table, as when Excel saves it as CSV.
+ *
+ * <p>The XML is streamed with Aalto. The library fastexcel is not used, because it holds all shared strings in memory.
  */
 public final class XlsxRows implements RowSource {
     private static final int MAX_COLUMNS = 16_384;

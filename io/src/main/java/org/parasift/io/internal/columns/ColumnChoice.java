@@ -19,6 +19,8 @@ import org.parasift.io.internal.data.Field;
  * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are. Of the start of
  * a stream, only the first row can change a column, because the result must not depend on how many have arrived; see {@link
  * StreamColumns}.
+ *
+ * <p>Of unlabelled input, at most 500 rows within the first megabyte are examined.
  */
 public final class ColumnChoice {
     private final TableSource file;

@@ -20,6 +20,9 @@ import org.parasift.io.internal.data.FieldNames;
  * text: A-17       title: Talks resume.        text, with a note: the codes may be what is to be classified
  * text: (empty)    title: Talks resume.        text, with a note: a title is no substitute for a missing article
  * </pre>
+ *
+ * <p>A column yields to a clearly better one if it is empty, or holds numbers, ids, dates or URLs. One with an
+ * alternative name also yields if it repeats a passage over several rows, or has only a word or two per row.
  */
 final class TextColumn {
     /** Fewer rows, as at the start of a stream, say little about a column unless its name agrees. */

@@ -23,6 +23,9 @@ import org.parasift.io.internal.data.DelimitedRow.Cell;
  * <pre>
  * a␉"b ""c"""␉d   =>   a | b "c" | d          a␉"We go," he said.␉d   =>   a | "We go," he said. | d
  * </pre>
+ *
+ * <p>Commons CSV is not used here, because it needs the dialect in advance, and that of a TSV file may show only in its
+ * last row.
  */
 final class TsvParser implements RowParser {
     /** The longest quoted value; the opening quote of a longer one is text. */

@@ -17,8 +17,10 @@ import org.jsoup.nodes.Element;
 import org.parasift.io.internal.data.MalformedDataException;
 
 /**
- * Finds the elements of an XML document that are articles, at any depth. The first pass recognizes articles by their names
+ * Finds the elements of an XML document that are articles. The first pass recognizes articles by their names
  * and children. The second finds repeated elements of any name that hold prose.
+ *
+ * <p>Articles are found down to 200 levels deep.
  */
 final class XmlRecords {
     static final Set<String> TITLES = TextLines.names("title headline hl1 titel titre titulo");

@@ -20,6 +20,8 @@ import org.parasift.io.internal.document.ReadSettings;
 /**
  * Looks ahead for press exports in HTML, Word or RTF, whose headlines are not in their text. It reads only the beginning of
  * files in other formats, and skips pipes. An unreadable input counts as no export, and fails when its records are read.
+ *
+ * <p>The scan delays the first row of the output if the input is a large folder.
  */
 public final class ExportScan {
     private static final Set<Format> FORMATS = Set.of(Format.HTML, Format.MHTML, Format.DOCX);

@@ -21,6 +21,8 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * treats all labels as equally frequent. Only this exponent is fitted, because a rare label has too few rows for a
  * threshold of its own.
  *
+ * <p>A penalty favours the exponent 0.75 while the rarest label has few rows.
+ *
  * @param predictions the held-out predictions, each fold labelled with an exponent that was selected on the others
  */
 public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predictions, Optional<String> method) {

@@ -26,6 +26,12 @@ import org.parasift.train.internal.fit.SparseRow;
  * Fits the regression for texts without an article. It starts from the model's own score, of which it keeps less as the
  * rows increase: a table often follows other conventions than the model, for example for headlines. {@link
  * SpamAnchors} keeps it from forgetting common spam. The texts are scored once, for fits to any part of them. Thread-safe.
+ *
+ * <p>The regression reads the model's scores, and the text's shape, words and vectors. If the model was already
+ * fine-tuned on a table, the new regression adds to the earlier one.
+ *
+ * <p>Anchors are used only with fewer than 1,000 spam rows. That choice, the length limit and any added sample story
+ * depend on the whole table, so all folds of a cross-validation share them.
  */
 final class SingleTextFit {
 

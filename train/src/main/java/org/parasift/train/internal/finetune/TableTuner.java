@@ -15,6 +15,9 @@ import org.parasift.train.corpus.Example;
 /**
  * Fine-tunes on a table of single texts. The final model and all folds share the base model's analysis of the texts,
  * and whether the topic filter stays on. {@code FineTuner.table} creates an instance. Thread-safe.
+ *
+ * <p>A fold omits the pass for unrelated paragraphs. If the rows are whole articles, each fold analyzes them again,
+ * because their labels change the filter.
  */
 public final class TableTuner {
     private final TuningSteps steps;

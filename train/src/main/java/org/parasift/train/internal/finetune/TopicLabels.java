@@ -22,6 +22,8 @@ import org.parasift.train.internal.tuning.CleaningLabels;
 /**
  * Derives the topic of an article from the labels of its paragraphs. It is relevant if any is story, and off-topic if all
  * are spam, unless it is a page of boilerplate. Thread-safe.
+ *
+ * <p>If the base model has no filter, only the kind {@code off-topic} marks an article as off-topic.
  */
 final class TopicLabels {
     /** The kinds of spam that the labelling page has for boilerplate. */

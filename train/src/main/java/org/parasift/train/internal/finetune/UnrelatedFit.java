@@ -30,6 +30,17 @@ import org.parasift.train.internal.fit.SparseRow;
  * The regression has the pass's log-odds as an offset, and little regularization, so that it follows every label. The
  * labelled story and the {@link StorySample} hold the words of ordinary news in place, and the sample of {@link
  * SpamAnchors} those of common spam.
+ *
+ * <p>These measures protect other stories:
+ *
+ * <ul>
+ *   <li>Spam that fits its story, with log-odds below -7, is not learned. Neither is spam that reads like news, if its
+ *       article has more than six such paragraphs.
+ *   <li>A paragraph must differ from its story. {@code UnrelatedTuning} counts an increase only as far as it exceeds the
+ *       30th percentile of the article's changes.
+ *   <li>Only a large increase overcomes a safeguard, because {@code Protection} starts a protected paragraph from
+ *       log-odds of at most -3.
+ * </ul>
  */
 final class UnrelatedFit {
     private static final double COST = 60;

@@ -21,7 +21,22 @@ import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicCounts;
 import org.parasift.train.internal.tuning.TopicSetting;
 
-/** Selects between a fine-tuned model and one from scratch, by what they and the base model remove from held-out articles. */
+/**
+ * Selects between a fine-tuned model and one from scratch, by what they and the base model remove from held-out articles.
+ *
+ * <p>The model from scratch is selected if the base model does not support the language of the articles. Otherwise it
+ * must meet all of these conditions:
+ *
+ * <ul>
+ *   <li>Its spam F1 is higher than the base model's, both with that model's topic filter and without it.
+ *   <li>It does not {@linkplain StoryLoss clearly lose more story} than the base model without the filter.
+ *   <li>It beats the fine-tuned model significantly, or by 0.2 F1, and is no worse on held-out sites.
+ *   <li>There are at least 100 articles, or fine-tuning has failed to learn them: it reproduces less than 80% of the spam
+ *       labels or of the story labels.
+ *   <li>The labels do not ask the topic filter to drop an article that it keeps, and the filter has no earlier
+ *       correction.
+ * </ul>
+ */
 final class ArticleComparison {
     private static final List<String> LABELS = CleaningLabels.STANDARD.sorted();
 

@@ -10,6 +10,8 @@ import org.parasift.train.internal.settings.Settings;
  * Measures how a subword model's log-odds in one language relate to those in another, from its scores for the same {@link
  * Passages} in both.
  *
+ * <p>A language is not checked if the two sets of scores disagree, which shows in a low correlation or slope.
+ *
  * @param offset the expected log-odds of a translation whose source has even odds
  * @param slope the standard deviation of the translations' scores, divided by that of the sources' scores
  * @param correlation Pearson's coefficient; NaN if either language's scores are all equal

@@ -12,6 +12,9 @@ import org.parasift.classify.internal.format.ModelWriter;
  * for a sample in the classifier's language, and about -1 for any other, so text in an unknown language has no high score.
  * See docs/reference/language-identifier.md.
  *
+ * <p>The classifiers are linear models of character n-grams, and a further one recognizes English by its words. They read
+ * up to 12 {@link Samples} of about 128 characters, which are spread evenly over the text.
+ *
  * @param codes the languages, in the order of the scores
  * @param languages scores a sample by its character n-grams
  * @param englishWords has one score, for English. It reads only words, which is several times faster.

@@ -19,6 +19,13 @@ import org.parasift.features.internal.text.Chars;
  *
  * <p>Capitals are no headline if they are quoted, are part of a sentence, are numbered, or end like a sentence, a dateline or a speaker's
  * name. A word that may start the next sentence is left to it.
+ *
+ * <p>A run has at least seven words. If it has 48 characters or more, {@code NetworkWorker} adds 2 to its log-odds of
+ * spam.
+ *
+ * <p>The end of a run can be wrong in both directions. An acronym of over five letters that starts the next sentence can
+ * become part of the run, if the text uses it nowhere else. Conversely, a headline's short last word is left out if a
+ * name follows it.
  */
 final class CapitalRuns {
     /** Fewer words are usually a subheading. */

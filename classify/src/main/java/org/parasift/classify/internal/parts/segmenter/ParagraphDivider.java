@@ -6,7 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
 
-/** Cuts a paragraph into segments where the gap model predicts that a line break is missing. Owned by one thread. */
+/**
+ * Cuts a paragraph into segments where the gap model predicts that a line break is missing. Owned by one thread.
+ *
+ * <p>A cut inside quoted speech needs a very likely line break, which has a probability of at least 0.88 with the
+ * built-in settings. A gap is not doubtful if it has such a line break, lies between two sentences, or borders on a
+ * headline in capitals.
+ */
 public final class ParagraphDivider {
     /** A paragraph may be a whole article if it has this many characters and makes up half of the text. */
     public static final int MERGED_ARTICLE = 300;

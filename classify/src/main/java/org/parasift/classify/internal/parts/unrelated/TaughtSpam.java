@@ -16,6 +16,8 @@ import org.parasift.token.Tokenizer;
 /**
  * The spam rows of a user's tables, as hashed {@link WordPairs}. A paragraph's score rises with its Jaccard similarity to
  * the closest one, so a row and its close variants are found in any article. Immutable and thread-safe.
+ *
+ * <p>Matches that may be story are left out, such as a longer paragraph, or the headline behind "Read more:".
  */
 public final class TaughtSpam {
     public static final TaughtSpam NONE = new TaughtSpam(List.of());

@@ -22,6 +22,10 @@ import org.parasift.text.Article;
 /**
  * Drops a Markdown image whose description repeats its {@link Caption}, and keeps the caption if it lies in the story. The
  * network takes the second of the two for a repeat, so its score says little.
+ *
+ * <p>If the description adds more than a credit, the image is treated like its caption. A caption that could be a teaser
+ * or a byline needs story on both sides. The pass does not protect links, stock prompts, clear advertisements, repeated
+ * captions or a gallery after the story, and it does not override fine-tuning.
  */
 public final class CaptionPass implements Pass {
     /** A probability of 0.98, as for other repeats. */

@@ -28,6 +28,13 @@ import org.parasift.text.Article;
 /**
  * Raises the spam probability of the doubtful lines around the boilerplate that ends a text, such as the rest of an appeal
  * for donations. The result does not depend on the thresholds, so a higher drop threshold always keeps more. Owned by one thread.
+ *
+ * <p>The pass raises the lines that continue an English appeal: they follow a prompt, and one of them says "we" or "you"
+ * outside quotations. It also raises up to two lines that read like a prompt, a biography or a teaser. With the built-in
+ * settings, they get a probability between 0.83 and 0.92.
+ *
+ * <p>Parts of a line, list items, headings, tables and lines that fine-tuning has learned as story are left alone, and so
+ * are web pages.
  */
 public final class EndingPass implements Pass {
 

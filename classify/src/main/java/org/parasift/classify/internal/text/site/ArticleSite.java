@@ -7,6 +7,9 @@ import java.util.function.Supplier;
  * The two names under which an article finds its templates. They are learned under the publisher's name. A template may
  * also name the <em>literal</em> site, such as the host of a web archive, as those of version 0.4.0 do.
  *
+ * <p>If a record names its site only next to a nested text, the literal site is {@link #EVERY_SITE}. A template for every
+ * site then ranks equally with one for the publisher.
+ *
  * @param publisher supplies the site's name or the article's URL, or an empty string
  * @param literal supplies the same, but without looking into metadata or an embedded address
  */
