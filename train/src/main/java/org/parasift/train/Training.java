@@ -225,6 +225,8 @@ public final class Training {
      * Adds a Tribuo trainer. Linear, naive Bayes and XGBoost models are converted to Parasift's format. Any other trainer
      * must be the only one, and gives a {@link TrainingResult#tribuoModel}.
      *
+     * <p>Tribuo's logging is turned off, unless you have set a level for the logger {@code org.tribuo}.
+     *
      * @param trainer the trainer, whose invocation count every fit resets
      * @return this training
      */

@@ -37,7 +37,8 @@ enum FamilySyntax {
     REPETITION("repetition"),
     COHESION("cohesion"),
 
-    // Only tree models have the rest, so the guide to features omits them. The first four need the model's learned data.
+    // Only tree models have the rest, so the guide to features omits them. The first four need the model's learned
+    // data.
     /** Word-vector similarity to the rest of the article. */
     MEANING("meaning"),
     /** The same for groups of paragraphs. */
