@@ -4,6 +4,9 @@ package org.parasift.features.internal.hash;
 public final class FeatureKeys {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
+    /** The product of this and the multiplier is 1. */
+    private static final long INVERSE = 0xF1DE83E19937733DL;
+
     /** The key that word n-grams extend. */
     public static final long WORD = of("word:");
 
@@ -22,5 +25,10 @@ public final class FeatureKeys {
     public static long mix(long key, long next) {
         long mixed = (key ^ next) * MULTIPLIER;
         return mixed ^ (mixed >>> 32);
+    }
+
+    /** Returns the value that {@link #mix} combined with a running key. A key therefore hides nothing. */
+    public static long unmix(long key, long mixed) {
+        return ((mixed ^ (mixed >>> 32)) * INVERSE) ^ key;
     }
 }

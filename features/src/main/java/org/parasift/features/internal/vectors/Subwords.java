@@ -52,6 +52,12 @@ public final class Subwords {
                 : FeatureKeys.mix(Tokenizer.hash(entry), INSIDE_WORD);
     }
 
+    /** Tests whether a feature key is that of a single word which is an entry. */
+    public boolean hasWord(long featureKey) {
+        long hash = FeatureKeys.unmix(FeatureKeys.WORD, featureKey);
+        return table.row(hash) >= 0 || table.row(FeatureKeys.mix(hash, INSIDE_WORD)) >= 0;
+    }
+
     /** {@return whether words that are not entries are split} */
     public boolean splitsWords() {
         return splitsWords;

@@ -6,57 +6,89 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.parasift.text.Article;
+import org.parasift.features.internal.vectors.Subwords;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.text.Hashes;
 
 /**
- * Finds the features that a model may name. The names of rarer ones would quote the training data: a sentence can be put
- * together from its word pairs. An article counts as one text, and so do the copies of a text.
+ * Finds the features that a model may store: those of at least three texts, and the single words of the pretrained vectors'
+ * public vocabulary. Any other would quote the training data, because a key can be decoded, and a sentence can be put together
+ * from its word pairs. An article counts as one text, and so do the copies of a text. Owned by one thread.
  */
-final class CommonFeatures {
+public final class CommonFeatures {
+
     private static final int MIN_TEXTS = 3;
 
-    private final KeyNumbers numbers = new KeyNumbers();
-    private final LongStream.Builder common = LongStream.builder();
+    private final Subwords publicWords = VectorTable.builtIn().subwords();
 
-    // By feature: the number of texts that have it, and the last of them, counted from 1.
+    /** The text of each row, counted from 1, or 0 for a copy of an earlier text. */
+    private final int[] textOfRow;
+
+    // By feature: the number of texts that have it, and the last of them.
     private int[] texts = new int[1 << 12];
     private int[] lastText = new int[1 << 12];
 
-    private CommonFeatures() {}
-
-    /** Implements {@link StrongestFeatures#nameable}. */
-    static LongPredicate in(List<Example> rows, IntFunction<LongStream> keys) {
-        CommonFeatures counts = new CommonFeatures();
+    /** Prepares to count the features of rows, which are grouped by article. */
+    CommonFeatures(List<Example> rows) {
+        long[] hashes = IntStream.range(0, rows.size())
+                .parallel()
+                .mapToLong(row -> beginsArticle(rows, row)
+                        ? Hashes.ofText(rows.get(row).article().text())
+                        : 0)
+                .toArray();
         Set<Long> seen = new HashSet<>();
-        boolean isNew = false;
-        for (int row = 0; row < rows.size(); row++) {
-            Article article = rows.get(row).article();
-            if (row == 0 || !article.equals(rows.get(row - 1).article())) {
-                isNew = seen.add(Hashes.ofText(article.text()));
-            }
-            if (isNew) {
-                keys.apply(row).forEach(key -> counts.add(key, seen.size()));
+        textOfRow = new int[rows.size()];
+        for (int row = 0; row < textOfRow.length; row++) {
+            if (beginsArticle(rows, row)) {
+                textOfRow[row] = seen.add(hashes[row]) ? seen.size() : 0;
+            } else {
+                textOfRow[row] = textOfRow[row - 1];
             }
         }
-        long[] sorted = counts.common.build().sorted().toArray();
+    }
+
+    /**
+     * Returns a thread-safe test of whether a model of some rows may store a feature key.
+     *
+     * @param rows the training rows, grouped by article
+     * @param keys gives the feature keys of the row with an index; it is called in ascending order
+     */
+    public static LongPredicate in(List<Example> rows, IntFunction<LongStream> keys) {
+        CommonFeatures counts = new CommonFeatures(rows);
+        KeyNumbers numbers = new KeyNumbers();
+        for (int row = 0; row < rows.size(); row++) {
+            int own = row;
+            keys.apply(row).forEach(key -> counts.add(own, numbers.number(key)));
+        }
+        long[] sorted = Arrays.stream(numbers.sorted())
+                .filter(key -> counts.mayStore(numbers.number(key), key))
+                .sorted()
+                .toArray();
         return key -> Arrays.binarySearch(sorted, key) >= 0;
     }
 
-    private void add(long key, int text) {
-        int feature = numbers.number(key);
+    private static boolean beginsArticle(List<Example> rows, int row) {
+        return row == 0 || !rows.get(row).article().equals(rows.get(row - 1).article());
+    }
+
+    /** Counts a feature of a row. Rows come in ascending order, and features are numbered in order of first occurrence. */
+    void add(int row, int feature) {
         if (feature == texts.length) {
             texts = Arrays.copyOf(texts, 2 * feature);
             lastText = Arrays.copyOf(lastText, 2 * feature);
         }
-        if (lastText[feature] != text) {
+        int text = textOfRow[row];
+        if (text > lastText[feature]) {
             lastText[feature] = text;
             texts[feature]++;
-            if (texts[feature] == MIN_TEXTS) {
-                common.add(key);
-            }
         }
+    }
+
+    /** Tests a feature that was counted. */
+    boolean mayStore(int feature, long key) {
+        return texts[feature] >= MIN_TEXTS || publicWords.hasWord(key);
     }
 }
