@@ -10,6 +10,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.metrics.FloatList;
 
 /**
  * The output of a classifier or baseline for a labelled row. The classifier's decision rules can override its thresholds, for
@@ -24,7 +25,7 @@ import org.parasift.train.corpus.Example;
 public record Prediction(
         Example example, String label, List<Double> probabilities, Decision mildestAllowed, Decision harshestAllowed) {
     /**
-     * Copies the probabilities.
+     * Copies the probabilities, unless they are known to be immutable.
      *
      * @param example the row
      * @param label the predicted label
@@ -34,7 +35,7 @@ public record Prediction(
      */
     public Prediction {
         Objects.requireNonNull(label, "label");
-        probabilities = List.copyOf(probabilities);
+        probabilities = probabilities instanceof FloatList ? probabilities : List.copyOf(probabilities);
     }
 
     /**
