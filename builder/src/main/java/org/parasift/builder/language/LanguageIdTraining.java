@@ -26,7 +26,7 @@ import org.parasift.train.internal.fit.BinaryRelevance;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 
-/** Trains the language identifier: one linear SVM per language, through Tribuo. The same data and seed give the same bytes. */
+/** Trains the language identifier: one linear SVM per language. The same data and seed give the same bytes. */
 public final class LanguageIdTraining {
     private static final FeatureFamily CHARACTERS = new CharGrams(Orders.of(2, 3, 4));
     private static final FeatureFamily WORDS = new WordGrams(Orders.of(1));
@@ -77,7 +77,7 @@ public final class LanguageIdTraining {
                 TrainerSpec.LibLinear.Loss.SVM, settings.number(settingsPrefix + ".cost"), TOLERANCE, false);
         BinaryRelevance.Fit fit = new BinaryRelevance(
                         codes, rows, labelsOfRow, recipe, settings.integer(settingsPrefix + ".size"))
-                .fit(row -> true, svm, settings.seed());
+                .fit(svm, settings.seed());
         return new SampleScorer(recipe, SparseWeights.of(fit.keys(), fit.perLabel()));
     }
 }

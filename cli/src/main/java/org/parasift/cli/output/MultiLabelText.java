@@ -54,7 +54,7 @@ public final class MultiLabelText {
                     one.equals(result.chosen()) ? "chosen" : "",
                     one.scores().microF1(),
                     one.scores().macroF1(),
-                    one.description()));
+                    one.candidate().description()));
         }
         return text.append('\n').toString();
     }

@@ -31,7 +31,7 @@ public final class TrainingText {
     public static String details(Outcome.FromScratch result, TrainingOutput files, Path from, boolean toFile)
             throws IOException {
         return data(result, from)
-                + result.choice().map(TrainingText::table).orElse("")
+                + (result.choice().tried().size() > 1 ? table(result.choice()) : "")
                 + ScoreTable.of(result.evaluation()) + "\n"
                 + result.unseenSites().map(TrainingText::unseenSites).orElse("")
                 + written(result, files, toFile)
@@ -156,11 +156,15 @@ public final class TrainingText {
 
     /** A model of single texts labels rows. One of articles labels paragraphs, and removes those labelled spam. */
     private static String commandFor(Outcome.SingleLabel result) {
-        if (result.corpus().standalone()) {
+        Model model = result.model();
+        boolean cleans = !model.dropLabels().isEmpty() && !DropLabelRequirement.isIn(model.manifest());
+        boolean readsTexts = result instanceof Outcome.FromScratch
+                && !ModelImpl.of(model).recipe().readsLayout();
+        if (result.corpus().standalone() || (readsTexts && !cleans)) {
             return "predict";
         }
-        Model model = result.model();
-        return model.dropLabels().isEmpty() || DropLabelRequirement.isIn(model.manifest()) ? "classify" : "clean";
+
+        return cleans ? "clean" : "classify";
     }
 
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
@@ -208,15 +212,17 @@ public final class TrainingText {
                     one.candidate().equals(choice.best()) ? "chosen" : "",
                     one.accuracy(),
                     one.macroF1(),
-                    one.description()));
+                    one.candidate().description()));
         }
-        Choice.Tried first = choice.tried().get(0);
-        if (first.candidate().equals(choice.best())
-                && choice.tried().stream()
-                        .anyMatch(other -> !other.isDropped() && other.accuracy() > first.accuracy())) {
+        Choice.Tried best = choice.tried().stream()
+                .filter(one -> one.candidate().equals(choice.best()))
+                .findFirst()
+                .orElseThrow();
+        if (choice.tried().stream().anyMatch(other -> other.accuracy() > best.accuracy())) {
             text.append(
-                    "          The first settings are preferred, and the lead of the others is within the noise.\n");
+                    "          The chosen settings are preferred, and the lead of the others is within the noise.\n");
         }
+
         return text.append('\n').toString();
     }
 

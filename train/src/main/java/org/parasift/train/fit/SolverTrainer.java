@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.parasift.train.internal.fit.LinearTrainer;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.LibLinearSolver;
@@ -105,13 +106,13 @@ public final class SolverTrainer implements Trainer<Label> {
             return NaiveBayesTrainer.train(rows, bayes.alpha());
         }
         if (spec instanceof TrainerSpec.LibLinear linear) {
-            boolean svm = linear.loss() == TrainerSpec.LibLinear.Loss.SVM;
-            LibLinearProblem problem = new LibLinearProblem(svm, linear.cost(), linear.eps(), linear.balanced());
-            // Multi-label training shares the features, and calibrates the margins of all its models together.
+            LibLinearProblem problem = LinearTrainer.problem(linear);
+            // The logistic regressions of a multi-label model share their features.
             return MatrixDataset.sharedFeatures(examples)
-                    .map(packed -> LibLinearSolver.margins(problem, rows, packed, seed))
+                    .map(packed -> LibLinearSolver.logistic(problem, rows, packed, seed))
                     .orElseGet(() -> LibLinearSolver.solve(problem, rows, seed));
         }
+
         throw new IllegalStateException("no solver for " + spec);
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
  * default values.
  */
 public sealed interface TrainerSpec {
-    /** The default solver: logistic regression with 5 epochs. */
+    /** The default of {@link SolverTrainer}, and of a run that names only a recipe: logistic regression with 5 epochs. */
     TrainerSpec USUAL = new Logistic(5, 1.0, 0.1);
 
     /**
@@ -44,7 +44,7 @@ public sealed interface TrainerSpec {
     /**
      * A one-vs-rest linear classifier with L2 regularization, as in LibLinear.
      *
-     * @param loss the loss function; an SVM gets its probabilities from Platt scaling on held-out folds
+     * @param loss the loss function; the margins of an SVM are scaled to probabilities on held-out folds
      * @param cost the inverse regularization strength, positive
      * @param eps the stopping tolerance, positive
      * @param balanced whether to weight rows in inverse proportion to the frequency of their label

@@ -118,7 +118,7 @@ public final class VectorsBenchmark {
         List<Article> articles = training.stream().map(Example::article).toList();
         Corpus corpus = new Corpus("SIB-200", SENTENCES, true, articles, training, hashes, 0);
         Optional<VectorTable> vectors = VectorTable.builtIn(table);
-        Candidate settings = DefaultSettings.candidates(corpus, vectors).get(0);
+        Candidate settings = DefaultSettings.forTexts(corpus, vectors);
         return ParagraphClassifier.of(Fitter.fit(training, settings.recipe(), settings.trainer(), 1));
     }
 

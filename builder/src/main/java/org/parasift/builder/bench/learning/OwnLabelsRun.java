@@ -119,7 +119,7 @@ final class OwnLabelsRun {
         Outcome.FromScratch encoded = (Outcome.FromScratch) route.train(Progress.NONE);
         TrainingResult plain = Training.of(train).fromScratch().run();
         plain.save(model);
-        String recipe = encoded.choice().orElseThrow().best().name();
+        String recipe = encoded.choice().best().name();
         return new Result(train.counted().size(), macroF1(plain.model(), test), macroF1(encoded.model(), test), recipe);
     }
 

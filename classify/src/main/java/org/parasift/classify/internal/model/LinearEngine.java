@@ -21,7 +21,8 @@ public final class LinearEngine extends Engine {
         this.weights = scorer.weights();
     }
 
-    private static LinearEngine of(CommonParts common, LinearWeights weights) {
+    /** Creates an engine from one column of weights per label, or from the log-odds of the second of two. */
+    public static LinearEngine of(CommonParts common, LinearWeights weights) {
         return new LinearEngine(
                 common,
                 new LinearScorer(common.knowledge().idf().map(weights::sharing).orElse(weights)));

@@ -399,6 +399,11 @@ public final class TrainCommand extends BaseCommand {
         }
 
         @Override
+        public void advance(String what, int done, int of) {
+            bar.show((double) done / of, () -> what);
+        }
+
+        @Override
         public boolean readsFoldModels() {
             return findings != null;
         }

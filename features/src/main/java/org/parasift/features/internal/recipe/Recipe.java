@@ -143,6 +143,11 @@ public record Recipe(Set<Tailoring> tailorings, List<FeatureFamily> families, We
         return Optional.empty();
     }
 
+    /** {@return whether a family reads the paragraph's place in its article, rather than its text alone} */
+    public boolean readsLayout() {
+        return families.stream().anyMatch(FeatureFamily::usesContext);
+    }
+
     /** {@return the sentence encoder that computes the vectors, if there is one} */
     public Optional<SentenceEncoder> encoder() {
         return vectorTable().flatMap(VectorTable::encoder);

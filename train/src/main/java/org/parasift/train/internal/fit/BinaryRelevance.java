@@ -11,8 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
@@ -25,10 +28,11 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LinearFit;
+import org.parasift.train.internal.solver.SvmProblem;
 
 /**
- * Trains one binary classifier per label, each against all other texts (one-vs-rest), through Tribuo's {@code
- * Trainer.train}. The features are extracted once and shared by all labels and folds.
+ * Trains one binary classifier per label, each against all other texts (one-vs-rest). The features are extracted once and
+ * shared by all labels and folds. An SVM fits all of them together; any other trainer runs once for each.
  */
 public final class BinaryRelevance {
     private static final List<String> NO_YES = List.of("no", "yes");
@@ -67,13 +71,22 @@ public final class BinaryRelevance {
     public record Fit(
             long[] keys, Optional<IdfTable> idf, List<LabelWeights> perLabel, SortedMap<String, String> provenance) {}
 
-    /** Extracts the features of all texts. */
+    /**
+     * The result of a cross-validation.
+     *
+     * @param heldOut by text and label, the score without the text's fold; infinite if the other folds cannot train the label
+     * @param onAll gives the fit on all texts
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Validated(float[][] heldOut, Supplier<Fit> onAll) {}
+
+    /** Extracts the features of all texts that a model {@linkplain CommonFeatures may store}. */
     public BinaryRelevance(MultiLabelCorpus corpus, Recipe recipe) {
-        this(corpus.labels(), corpus.texts().counted(), corpus::labels, recipe, WEIGHT_BUDGET);
+        this(corpus.labels(), corpus.texts().counted(), corpus::labels, recipe, WEIGHT_BUDGET, true);
     }
 
     /**
-     * Extracts the features of rows that are not in a corpus.
+     * Extracts all features, also rare ones, of public texts.
      *
      * @param labels all labels, sorted
      * @param labelsOfRow returns the labels of the row with an index, which may be none
@@ -85,6 +98,16 @@ public final class BinaryRelevance {
             IntFunction<List<String>> labelsOfRow,
             Recipe recipe,
             int weightBudget) {
+        this(labels, rows, labelsOfRow, recipe, weightBudget, false);
+    }
+
+    private BinaryRelevance(
+            List<String> labels,
+            List<Example> rows,
+            IntFunction<List<String>> labelsOfRow,
+            Recipe recipe,
+            int weightBudget,
+            boolean isPrivate) {
         this.labels = labels;
         this.recipe = recipe;
         this.texts = rows.size();
@@ -97,7 +120,10 @@ public final class BinaryRelevance {
         for (Example name : ExtractedRows.nameRows(labels, recipe)) {
             add(name, List.of(name.label()));
         }
-        this.counts = MatrixExtractor.counts(examples, NO_YES, recipe);
+        FeatureMatrix all = isPrivate
+                ? MatrixExtractor.storableCounts(examples, NO_YES, recipe)
+                : MatrixExtractor.counts(examples, NO_YES, recipe);
+        this.counts = all.mostFrequentColumns(MAX_FEATURES);
     }
 
     private void add(Example row, List<String> ownLabels) {
@@ -113,13 +139,88 @@ public final class BinaryRelevance {
                 || TribuoExport.isLinear(configured.config().prototype());
     }
 
+    /** Trains on all texts. */
+    public Fit fit(TrainerSpec trainer, long seed) {
+        return crossValidate(new int[0], 0, trainer, seed, _ -> {}).onAll().get();
+    }
+
+    /**
+     * Scores each text by a fit without its fold.
+     *
+     * @param progress receives the percentage of the work that is done
+     */
+    public Validated crossValidate(int[] foldOfText, int folds, TrainerSpec trainer, long seed, IntConsumer progress) {
+        int[] foldOfRow = new int[examples.size()];
+        Arrays.fill(foldOfRow, SvmProblem.NO_FOLD);
+        System.arraycopy(foldOfText, 0, foldOfRow, 0, foldOfText.length);
+        Validated validated = LinearTrainer.asSvm(trainer)
+                .map(svm -> together(foldOfRow, folds, svm, seed, progress))
+                .orElseGet(() -> foldByFold(foldOfRow, folds, trainer, seed, progress));
+        markConstants(validated.heldOut, foldOfRow, folds);
+        return validated;
+    }
+
+    private Validated together(int[] foldOfRow, int folds, TrainerSpec.LibLinear svm, long seed, IntConsumer progress) {
+        MatrixExtractor.Extracted extracted = MatrixExtractor.weigh(counts, recipe);
+        FeatureMatrix rows = extracted.rows();
+        LabelWeights[] perLabel = new LabelWeights[labels.size()];
+        float[][] heldOut = new SvmProblem(
+                        LinearTrainer.problem(svm), rows, List.of(positives), foldOfRow, folds, null, seed)
+                .solve(
+                        false,
+                        (_, label, weights) -> perLabel[label] = constant(positives[label].cardinality(), rows)
+                                .orElseGet(() -> quantize(column -> weights[column], rows)),
+                        done -> progress.accept(100 * done / labels.size()));
+        Fit fit = new Fit(rows.keys(), extracted.idf(), List.of(perLabel), LinearTrainer.provenance(svm, rows, seed));
+        return new Validated(heldOut, () -> fit);
+    }
+
+    private Validated foldByFold(int[] foldOfRow, int folds, TrainerSpec trainer, long seed, IntConsumer progress) {
+        float[][] heldOut = new float[texts][labels.size()];
+        for (int next = 0; next < folds; next++) {
+            int fold = next;
+            progress.accept(100 * fold / folds);
+            IntFunction<double[]> scorer = scorer(fit(text -> foldOfRow[text] != fold, trainer, seed));
+            IntStream.range(0, texts)
+                    .parallel()
+                    .filter(text -> foldOfRow[text] == fold)
+                    .forEach(text -> {
+                        double[] scores = scorer.apply(text);
+                        for (int label = 0; label < scores.length; label++) {
+                            heldOut[text][label] = (float) scores[label];
+                        }
+                    });
+        }
+        return new Validated(heldOut, () -> fit(_ -> true, trainer, seed));
+    }
+
+    /** Gives a label an infinite score, which calibration ignores, in the folds whose training rows all have it or all lack it. */
+    private void markConstants(float[][] heldOut, int[] foldOfRow, int folds) {
+        for (int next = 0; next < folds; next++) {
+            int fold = next;
+            int[] own = IntStream.range(0, texts)
+                    .filter(text -> foldOfRow[text] == fold)
+                    .toArray();
+            for (int label = 0; label < positives.length; label++) {
+                long yes = positives[label].stream()
+                        .filter(row -> foldOfRow[row] != fold)
+                        .count();
+                if (yes == 0 || yes == foldOfRow.length - own.length) {
+                    for (int text : own) {
+                        heldOut[text][label] = yes == 0 ? Float.NEGATIVE_INFINITY : Float.POSITIVE_INFINITY;
+                    }
+                }
+            }
+        }
+    }
+
     /** Trains on the texts with the selected indices. The labels are trained in parallel, with the same result. */
-    public Fit fit(IntPredicate selected, TrainerSpec trainer, long seed) {
+    private Fit fit(IntPredicate selected, TrainerSpec trainer, long seed) {
+
         int[] chosen = IntStream.range(0, examples.size())
                 .filter(row -> row >= texts || selected.test(row))
                 .toArray();
-        MatrixExtractor.Extracted extracted =
-                MatrixExtractor.weigh(counts.part(chosen, NO_YES).mostFrequentColumns(MAX_FEATURES), recipe);
+        MatrixExtractor.Extracted extracted = MatrixExtractor.weigh(counts.part(chosen, NO_YES), recipe);
         FeatureMatrix rows = extracted.rows();
         Function<FeatureMatrix, LinearTrainer.Trained> training = LinearTrainer.forLabellings(trainer, rows, seed);
         Map<String, String> provenance = new ConcurrentHashMap<>();
@@ -139,7 +240,7 @@ public final class BinaryRelevance {
      * Returns a function from the index of a text to its score for each label. It gives the scores of the stored model, from the
      * features that are already extracted. Thread-safe.
      */
-    public IntFunction<double[]> scorer(Fit fit) {
+    private IntFunction<double[]> scorer(Fit fit) {
         SparseWeights weights = SparseWeights.of(fit.keys(), fit.perLabel());
         IntFunction<FeatureBuffer> features = MatrixExtractor.weighted(counts, recipe, fit.idf());
         return text -> weights.scores(features.apply(text));
@@ -149,17 +250,26 @@ public final class BinaryRelevance {
             FeatureMatrix rows,
             Function<FeatureMatrix, LinearTrainer.Trained> training,
             Map<String, String> provenance) {
-        int yes = rows.support()[1];
-        if (yes == 0 || yes == rows.size()) {
-            return LabelWeights.constant(yes == 0 ? -CERTAIN : CERTAIN);
-        }
-        LinearTrainer.Trained trained = training.apply(rows);
-        provenance.putAll(trained.provenance()); // the same for every label
-        LinearFit fit = trained.fit();
+        return constant(rows.support()[1], rows).orElseGet(() -> {
+            LinearTrainer.Trained trained = training.apply(rows);
+            provenance.putAll(trained.provenance()); // the same for every label
+            return quantize(column -> weightForYes(trained.fit(), column), rows);
+        });
+    }
+
+    /** Returns the model of a label if all rows have it, or none. */
+    private static Optional<LabelWeights> constant(int yes, FeatureMatrix rows) {
+        return yes == 0 || yes == rows.size()
+                ? Optional.of(LabelWeights.constant(yes == 0 ? -CERTAIN : CERTAIN))
+                : Optional.empty();
+    }
+
+    /** Takes the weights by column, followed by the bias. */
+    private LabelWeights quantize(IntToDoubleFunction weightOf, FeatureMatrix rows) {
         double[] weights = new double[rows.columns()];
-        Arrays.setAll(weights, column -> weightForYes(fit, column));
+        Arrays.setAll(weights, weightOf);
         int maxWeights = Math.max(MIN_WEIGHTS_PER_LABEL, weightBudget / labels.size());
-        return LabelWeights.quantize(weightForYes(fit, rows.columns()), weights, maxWeights);
+        return LabelWeights.quantize(weightOf.applyAsDouble(rows.columns()), weights, maxWeights);
     }
 
     /** The two scores of a one-vs-rest fit are opposite, so their difference is twice the margin. */

@@ -74,9 +74,9 @@ public final class CommonFeatures {
         return row == 0 || !rows.get(row).article().equals(rows.get(row - 1).article());
     }
 
-    /** Counts a feature of a row. Rows come in ascending order, and features are numbered in order of first occurrence. */
+    /** Counts a feature of a row. Rows come in ascending order, and features are numbered from 0. */
     void add(int row, int feature) {
-        if (feature == texts.length) {
+        if (feature >= texts.length) {
             texts = Arrays.copyOf(texts, 2 * feature);
             lastText = Arrays.copyOf(lastText, 2 * feature);
         }

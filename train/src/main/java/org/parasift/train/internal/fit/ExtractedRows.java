@@ -1,17 +1,26 @@
 package org.parasift.train.internal.fit;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -20,13 +29,16 @@ import org.parasift.train.internal.tribuo.Provenances;
 
 /**
  * Labelled rows whose features are extracted once and reused to train on different subsets, such as cross-validation
- * folds. Training on a subset gives the same model, bit for bit, as {@link Fitter#fit} on those rows. Thread-safe.
+ * folds. Only the features that a model {@linkplain CommonFeatures may store} are kept, as counted in all rows. Thread-safe.
  *
  * <p>If single texts are trained with pretrained vectors, the name of each label is an additional row of that label. With eight
  * rows per label, a name such as {@code Sports} is a useful example; with many, it has no effect.
  */
 public final class ExtractedRows {
     private static final Pattern WORD_BREAK = Pattern.compile("[^\\p{L}\\p{M}]+|(?<=\\p{Ll})(?=\\p{Lu})");
+
+    /** Bounds the features times the labels. Beyond it, the rarest features are dropped. */
+    private static final int MAX_WEIGHTS = 100_000_000;
 
     private final List<Example> examples;
     private final List<Example> labelRows;
@@ -38,10 +50,12 @@ public final class ExtractedRows {
 
     /** Extracts the features of the rows, which must be grouped by article and have two or more labels. */
     public ExtractedRows(List<Example> examples, Recipe recipe) {
+        List<String> labels = labels(examples);
         this.labelRows = labelRows(examples, recipe);
         this.examples = withLabelRows(examples);
         this.recipe = recipe;
-        this.counts = MatrixExtractor.counts(this.examples, labels(examples), recipe);
+        this.counts = MatrixExtractor.storableCounts(this.examples, labels, recipe)
+                .mostFrequentColumns(MAX_WEIGHTS / labels.size());
         for (int r = 0; r < this.examples.size(); r++) {
             numbers.put(this.examples.get(r), r);
         }
@@ -92,10 +106,19 @@ public final class ExtractedRows {
         return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
     }
 
+    /** Returns the weighted features of all rows, followed by those of the labels' names. */
+    MatrixExtractor.Extracted weighted() {
+        return MatrixExtractor.weigh(counts, recipe);
+    }
+
+    /** Returns the row in the matrix of an instance that was passed to the constructor. */
+    int number(Example row) {
+        return Objects.requireNonNull(numbers.get(row));
+    }
+
+    /** A name has no layout, so it would be an unusual row for a recipe that reads one. */
     private static List<Example> labelRows(List<Example> examples, Recipe recipe) {
-        boolean articles =
-                examples.stream().anyMatch(row -> row.article().paragraphs().size() > 1);
-        return articles ? List.of() : nameRows(labels(examples), recipe);
+        return recipe.readsLayout() ? List.of() : nameRows(labels(examples), recipe);
     }
 
     /**
@@ -117,7 +140,7 @@ public final class ExtractedRows {
     }
 
     private List<Example> withLabelRows(List<Example> rows) {
-        List<String> labels = labelRows.isEmpty() ? List.of() : labels(rows);
+        Set<String> labels = labelRows.isEmpty() ? Set.of() : Set.copyOf(labels(rows));
         return Stream.concat(rows.stream(), labelRows.stream().filter(row -> labels.contains(row.label())))
                 .toList();
     }
@@ -135,24 +158,26 @@ public final class ExtractedRows {
      * rows.
      */
     public Map<Long, String> names(Model model) {
-        List<Example> texts = examples.subList(0, examples.size() - labelRows.size());
-        Set<Long> strongest = StrongestFeatures.keys(model, StrongestFeatures.nameable(texts, counts::keysOf));
-        boolean[] wanted = new boolean[counts.columns()];
-        for (int c = 0; c < wanted.length; c++) {
-            wanted[c] = strongest.contains(counts.keys()[c]);
+        Optional<LinearWeights> weights = ModelImpl.of(model).engine().featureWeights();
+        if (weights.isEmpty()) {
+            return Map.of();
         }
-        List<Example> rows = new ArrayList<>();
-        for (int r = 0; r < counts.size(); r++) {
-            boolean found = false;
-            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
-                found |= wanted[counts.column()[i]];
-                wanted[counts.column()[i]] = false;
-            }
-            if (found) {
-                rows.add(examples.get(r));
-            }
-        }
-        return StrongestFeatures.names(ModelImpl.of(model).recipe(), strongest, rows);
+        long storedBits = KeyTable.high(weights.get().quantization().keyBits());
+        Set<Long> strongest = StrongestFeatures.keys(model);
+        int[] columns = IntStream.range(0, counts.columns())
+                .filter(c -> strongest.contains(counts.keys()[c] & storedBits))
+                .toArray();
+        int[] shortest = counts.shortestRows();
+        Map<Long, String> names = StrongestFeatures.names(
+                recipe,
+                Arrays.stream(columns).mapToObj(c -> counts.keys()[c]).collect(Collectors.toSet()),
+                Arrays.stream(columns)
+                        .map(c -> shortest[c])
+                        .sorted()
+                        .distinct()
+                        .mapToObj(examples::get)
+                        .toList());
+        return WeightChanges.only(weights.get(), new TreeMap<>(names));
     }
 
     private static List<String> labels(List<Example> examples) {

@@ -47,6 +47,11 @@ public final class KeyNumbers {
         }
     }
 
+    /** {@return the key of each number} */
+    long[] keys() {
+        return Arrays.copyOf(keys, size);
+    }
+
     /** {@return all keys in ascending unsigned order} */
     public long[] sorted() {
         long[] sorted = new long[size];

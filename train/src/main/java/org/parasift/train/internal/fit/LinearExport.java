@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.Session;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.model.CommonParts;
 import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.features.internal.family.SparseFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
@@ -28,8 +32,7 @@ final class LinearExport {
         int[] kept = IntStream.range(0, all.length)
                 .filter(column -> hasWeight(fitted, column))
                 .toArray();
-        Knowledge knowledge = extracted.idf().map(Knowledge.NONE::with).orElse(Knowledge.NONE);
-        CommonParts common = new CommonParts(recipe, extracted.rows().labels(), fitted.link(), knowledge);
+        CommonParts common = new CommonParts(recipe, extracted.rows().labels(), fitted.link(), knowledge(extracted));
         return ModelImpl.of(LinearEngine.of(
                 common,
                 fitted.biases(),
@@ -37,6 +40,33 @@ final class LinearExport {
                         ? all
                         : Arrays.stream(kept).mapToLong(column -> all[column]).toArray(),
                 i -> fitted.weight(kept[i / count], i % count)));
+    }
+
+    /**
+     * Returns the model of a fit with the softmax link, with 8-bit weights if the features have a bounded length. That makes it
+     * about a tenth of the size of {@link #model}. With many indicators of the value 1, the rounding errors would add up.
+     */
+    static Model small(LinearFit fitted, MatrixExtractor.Extracted extracted, Recipe recipe) {
+        boolean hasIndicators = recipe.families().stream()
+                .anyMatch(family -> !(family instanceof SparseFamily || family instanceof VectorColumns));
+        if (hasIndicators || !recipe.weighting().l2()) {
+            return model(fitted, extracted, recipe);
+        }
+
+        boolean isPair = fitted.labels() == 2; // one column holds the difference
+        double[] bias = fitted.biases();
+        LinearWeights weights = WeightChanges.quantized(
+                isPair ? new double[] {bias[1] - bias[0]} : bias,
+                extracted.rows().keys(),
+                (column, label) -> (float)
+                        (isPair ? fitted.weight(column, 1) - fitted.weight(column, 0) : fitted.weight(column, label)));
+        Knowledge knowledge = WeightChanges.only(weights, knowledge(extracted));
+        return ModelImpl.of(
+                LinearEngine.of(new CommonParts(recipe, extracted.rows().labels(), fitted.link(), knowledge), weights));
+    }
+
+    private static Knowledge knowledge(MatrixExtractor.Extracted extracted) {
+        return extracted.idf().map(Knowledge.NONE::with).orElse(Knowledge.NONE);
     }
 
     private static boolean hasWeight(LinearFit fitted, int column) {

@@ -1,13 +1,16 @@
 package org.parasift.train.internal.fit;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.parasift.train.fit.SolverModel;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.solver.SolverMatrix;
+import org.parasift.train.internal.solver.SvmProblem;
 import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.parasift.train.internal.tribuo.Provenances;
 import org.tribuo.Model;
@@ -31,6 +34,27 @@ public final class LinearTrainer {
             return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
         }
         return solved(new SolverTrainer(spec, seed), dataset);
+    }
+
+    /** Returns a trainer if it is an SVM, whose folds and labels are {@linkplain SvmProblem fitted together}. */
+    public static Optional<TrainerSpec.LibLinear> asSvm(TrainerSpec spec) {
+        return spec instanceof TrainerSpec.LibLinear linear && linear.loss() == TrainerSpec.LibLinear.Loss.SVM
+                ? Optional.of(linear)
+                : Optional.empty();
+    }
+
+    public static LibLinearProblem problem(TrainerSpec.LibLinear spec) {
+        return new LibLinearProblem(asSvm(spec).isPresent(), spec.cost(), spec.eps(), spec.balanced());
+    }
+
+    /** Returns the manifest entries of an {@link SvmProblem}. They name the Tribuo trainer that runs the same solver. */
+    static SortedMap<String, String> provenance(TrainerSpec spec, FeatureMatrix rows, long seed) {
+        return Provenances.of(
+                SolverModel.class.getName(),
+                new SolverTrainer(spec, seed).getProvenance(),
+                rows.size(),
+                rows.columns(),
+                rows.labels().size());
     }
 
     /** Returns a thread-safe function that trains on the features of some rows, with different labels in each call. */

@@ -1,11 +1,15 @@
 package org.parasift.train.internal.fit;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -25,11 +29,33 @@ public final class MatrixExtractor {
     /** The extracted rows, and the IDF learned from them if the recipe uses it. */
     record Extracted(FeatureMatrix rows, Optional<IdfTable> idf) {}
 
-    /** Extracts the features before any weighting that is learned from all rows. */
+    /** Extracts all features, before any weighting that is learned from all rows. */
     static FeatureMatrix counts(List<Example> examples, List<String> labels, Recipe recipe) {
+        return extract(examples, labels, unweighted(recipe));
+    }
+
+    /** Extracts like {@link #counts}, but only the dense features and the {@linkplain CommonFeatures common} sparse ones. */
+    static FeatureMatrix storableCounts(List<Example> examples, List<String> labels, Recipe recipe) {
+        Extractor extractor = unweighted(recipe);
+        FeatureMatrix all = numbered(examples, labels, extractor);
+        CommonFeatures common = new CommonFeatures(examples);
+        for (int r = 0; r < all.size(); r++) {
+            for (int i = all.start()[r]; i < all.start()[r + 1]; i++) {
+                common.add(r, all.column()[i]);
+            }
+        }
+        KeyTable dense = denseKeys(extractor);
+        return all.withColumns(c -> common.mayStore(c, all.keys()[c]) || dense.row(all.keys()[c]) >= 0);
+    }
+
+    private static Extractor unweighted(Recipe recipe) {
         Weighting weighting = recipe.weighting();
-        Recipe counts = weighting.idf() ? recipe.with(new Weighting(weighting.tf(), false, false)) : recipe;
-        return extract(examples, labels, counts.compile());
+        return (weighting.idf() ? recipe.with(new Weighting(weighting.tf(), false, false)) : recipe).compile();
+    }
+
+    private static KeyTable denseKeys(Extractor extractor) {
+        return KeyTable.of(
+                extractor.denseKeys().stream().mapToLong(Long::longValue).toArray());
     }
 
     /** Applies the recipe's weighting to counts, without modifying them. */
@@ -38,11 +64,12 @@ public final class MatrixExtractor {
             return new Extracted(counts, Optional.empty());
         }
         IdfTable idf = IdfTable.learned(counts.keys(), counts.frequency(), counts.size());
-        Set<Long> denseKeys = recipe.compile(idf).denseKeys();
+        KeyTable dense = denseKeys(recipe.compile());
         boolean[] isDense = new boolean[counts.columns()];
-        for (int c = 0; c < isDense.length && !denseKeys.isEmpty(); c++) {
-            isDense[c] = denseKeys.contains(counts.keys()[c]);
+        for (int c = 0; c < isDense.length; c++) {
+            isDense[c] = dense.row(counts.keys()[c]) >= 0;
         }
+
         return new Extracted(weigh(counts, isDense, idf, recipe.weighting().l2()), Optional.of(idf));
     }
 
@@ -87,11 +114,18 @@ public final class MatrixExtractor {
 
     /** Extracts the features of rows, one article at a time. */
     public static FeatureMatrix extract(List<Example> examples, List<String> labels, Extractor extractor) {
+        return numbered(examples, labels, extractor).withColumns(_ -> true);
+    }
+
+    /** Extracts a matrix whose columns are still in an order that depends on the threads. */
+    private static FeatureMatrix numbered(List<Example> examples, List<String> labels, Extractor extractor) {
+        Map<String, Integer> indexOfLabel = new HashMap<>();
+        labels.forEach(name -> indexOfLabel.put(name, indexOfLabel.size()));
         int[] label = new int[examples.size()];
         int[] group = new int[examples.size()];
         for (int r = 0; r < label.length; r++) {
             Example example = examples.get(r);
-            label[r] = labels.indexOf(example.label());
+            label[r] = indexOfLabel.getOrDefault(example.label(), -1);
             if (label[r] < 0) {
                 throw new IllegalArgumentException("label " + example.label() + " is not among " + labels);
             }
@@ -99,99 +133,62 @@ public final class MatrixExtractor {
             group[r] = begins ? r : group[r - 1];
         }
         int[] bounds = FeatureMatrix.parts(group);
-        int[] start = new int[examples.size() + 1];
-        Part[] parts = IntStream.range(0, bounds.length - 1)
+        MatrixBuilder matrix = new MatrixBuilder(examples.size());
+        IntStream.range(0, bounds.length - 1)
                 .parallel()
-                .mapToObj(p -> new Part(examples, group, bounds[p], bounds[p + 1], extractor, start))
-                .toArray(Part[]::new);
-        Arrays.parallelPrefix(start, Math::addExact);
-        return join(labels, label, group, start, parts);
+                .forEach(p -> matrix.put(bounds[p], rows(examples, group, bounds[p], bounds[p + 1], extractor)));
+        return matrix.build(labels, label, group);
+    }
+
+    private static List<MatrixBuilder.Row> rows(
+            List<Example> examples, int[] group, int from, int to, Extractor extractor) {
+        List<MatrixBuilder.Row> rows = new ArrayList<>();
+        FeatureBuffer vector = new FeatureBuffer();
+        AnalyzedPage page = new AnalyzedPage();
+        for (int r = from; r < to; r++) {
+            Example example = examples.get(r);
+            if (group[r] == r) {
+                page.open(example.article(), extractor.tokenizer());
+            }
+            extractor.extract(page, example.paragraph(), vector);
+            rows.add(copy(vector));
+        }
+        return rows;
+    }
+
+    private static MatrixBuilder.Row copy(FeatureBuffer vector) {
+        long[] keys = new long[vector.size()];
+        float[] values = new float[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = vector.key(i);
+            values[i] = vector.value(i);
+        }
+        return new MatrixBuilder.Row(keys, values);
     }
 
     /** Collects the keys of the row with each index, as {@link TextScoreFitter#ofKeys} describes. */
     static FeatureMatrix ofKeys(List<String> labels, int[] label, IntFunction<long[]> keys) {
-        int[] start = new int[label.length + 1];
-        Part all = new Part();
+        MatrixBuilder matrix = new MatrixBuilder(label.length);
         for (int r = 0; r < label.length; r++) {
-            all.addNormalized(keys.apply(r));
-            start[r + 1] = all.size;
+            matrix.put(r, List.of(normalized(keys.apply(r))));
         }
-        return join(labels, label, IntStream.range(0, label.length).toArray(), start, new Part[] {all});
+        return matrix.build(labels, label, IntStream.range(0, label.length).toArray())
+                .withColumns(_ -> true);
     }
 
-    /** The features of consecutive rows. */
-    private static final class Part {
-        long[] keys = new long[1 << 12];
-        float[] values = new float[1 << 12];
-        int size;
-
-        Part() {}
-
-        /** Extracts each row {@code r} in a range, and stores its number of features in {@code sizes[r + 1]}. */
-        Part(List<Example> examples, int[] group, int from, int to, Extractor extractor, int[] sizes) {
-            FeatureBuffer vector = new FeatureBuffer();
-            AnalyzedPage page = new AnalyzedPage();
-            for (int r = from; r < to; r++) {
-                Example example = examples.get(r);
-                if (group[r] == r) {
-                    page.open(example.article(), extractor.tokenizer());
-                }
-                extractor.extract(page, example.paragraph(), vector);
-                add(vector);
-                sizes[r + 1] = vector.size();
+    /** Sorts the keys of a row, and sums the values of equal ones. */
+    private static MatrixBuilder.Row normalized(long[] keys) {
+        Arrays.sort(keys);
+        long[] distinct = new long[keys.length];
+        float[] values = new float[keys.length];
+        float value = (float) (1 / Math.sqrt(keys.length));
+        int size = 0;
+        for (int i = 0; i < keys.length; i++) {
+            if (i == 0 || keys[i] != keys[i - 1]) {
+                distinct[size++] = keys[i];
             }
+            values[size - 1] += value;
         }
-
-        private void add(FeatureBuffer vector) {
-            reserve(vector.size());
-            for (int i = 0; i < vector.size(); i++) {
-                keys[size] = vector.key(i);
-                values[size++] = vector.value(i);
-            }
-        }
-
-        /** Sorts the keys of a row, and adds each distinct one. */
-        private void addNormalized(long[] row) {
-            Arrays.sort(row);
-            reserve(row.length);
-            float value = (float) (1 / Math.sqrt(row.length));
-            for (int i = 0; i < row.length; i++) {
-                if (i == 0 || row[i] != row[i - 1]) {
-                    keys[size++] = row[i];
-                }
-                values[size - 1] += value;
-            }
-        }
-
-        private void reserve(int more) {
-            if (size + more > keys.length) {
-                int capacity = Math.max(size + more, keys.length + keys.length / 2);
-                keys = Arrays.copyOf(keys, capacity);
-                values = Arrays.copyOf(values, capacity);
-            }
-        }
-    }
-
-    /** Joins the parts into one matrix, replacing keys with column numbers. */
-    private static FeatureMatrix join(List<String> labels, int[] label, int[] group, int[] start, Part[] parts) {
-        int[] column = new int[start[label.length]];
-        float[] value = new float[column.length];
-        KeyNumbers numbers = new KeyNumbers();
-        int at = 0;
-        for (Part part : parts) {
-            System.arraycopy(part.values, 0, value, at, part.size);
-            for (int i = 0; i < part.size; i++) {
-                column[at++] = numbers.number(part.keys[i]);
-            }
-            part.keys = new long[0]; // release the part once it is copied
-            part.values = new float[0];
-        }
-        long[] keys = numbers.sorted();
-        int[] columnOf = new int[keys.length];
-        for (int c = 0; c < keys.length; c++) {
-            columnOf[numbers.number(keys[c])] = c;
-        }
-        Arrays.setAll(column, i -> columnOf[column[i]]);
-        return new FeatureMatrix(labels, label, group, start, column, value, keys, null);
+        return new MatrixBuilder.Row(Arrays.copyOf(distinct, size), Arrays.copyOf(values, size));
     }
 }

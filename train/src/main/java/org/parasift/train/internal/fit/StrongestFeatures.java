@@ -97,28 +97,26 @@ public final class StrongestFeatures {
         throw new IllegalStateException("key " + Long.toHexString(key) + " had another name than " + other);
     }
 
-    /** Returns the keys of the highest-weighted nameable features of each label. */
-    static Set<Long> keys(Model fitted, LongPredicate nameable) {
+    /** Returns the keys of the highest-weighted features of each label, as the model stores them. */
+    static Set<Long> keys(Model fitted) {
         ModelImpl model = ModelImpl.of(fitted);
-        int[] rows = IntStream.range(0, model.size())
-                .filter(row -> nameable.test(model.key(row)))
-                .toArray();
+
         return IntStream.range(0, model.labels().size())
                 .parallel()
                 .boxed()
-                .flatMap(label -> strongest(model, rows, label).stream())
+                .flatMap(label -> strongest(model, label).stream())
                 .map(model::key)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns those of some rows of the model that have the highest weights for a label. */
-    private static Collection<Integer> strongest(ModelImpl model, int[] rows, int label) {
+    /** Returns the rows of the model that have the highest weights for a label. */
+    private static Collection<Integer> strongest(ModelImpl model, int label) {
         // A min-heap by weight; in a tie, the later row is evicted first.
         PriorityQueue<Integer> strongest =
                 new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
                         .thenComparing(Comparator.reverseOrder()));
         double least = Double.NEGATIVE_INFINITY;
-        for (int row : rows) {
+        for (int row = 0; row < model.size(); row++) {
             if (strongest.size() < STRONGEST || model.weight(row, label) > least) {
                 strongest.add(row);
                 if (strongest.size() > STRONGEST) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.Model;
 import org.parasift.features.internal.recipe.Recipe;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.Fitter;
@@ -20,18 +19,17 @@ public record Candidate(TrainerSpec trainer, Recipe recipe, String name) {
         return new Candidate(trainer, Recipe.named(recipeName).orElseThrow(), recipeName);
     }
 
-    /** Returns the settings that are fast on data of any size. */
-    public static Candidate fast(Corpus corpus) {
-        return of(TrainerSpec.USUAL, defaultRecipeName(corpus));
+    /** Returns the settings for the story and spam of articles, where the layout matters more than the meaning. */
+    public static Candidate forCleaning() {
+        return of(TrainerSpec.USUAL, "articles");
+    }
+
+    public String description() {
+        return trainer + ", recipe " + name;
     }
 
     /** Returns a function that fits an uncalibrated model to rows. */
     public Function<List<Example>, Model> learner(long seed) {
         return rows -> Fitter.fit(rows, recipe, trainer, seed);
-    }
-
-    /** Returns the name of the default recipe for single texts, or for paragraphs of articles. */
-    public static String defaultRecipeName(Corpus corpus) {
-        return corpus.standalone() ? "texts" : "articles";
     }
 }

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
-import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.options.Candidate;
 
 /**
- * The settings that a run from scratch has compared on the same folds.
+ * The settings that a run from scratch has cross-validated on the same folds. Usually there is only one.
  *
  * @param tried all candidates, in the order given
  */
@@ -17,23 +16,8 @@ public record Choice(List<Tried> tried, Candidate best) {
         tried = List.copyOf(tried);
     }
 
-    /**
-     * A candidate's accuracy and macro F1 on held-out folds.
-     *
-     * @param folds the number of folds that the scores cover
-     * @param isDropped whether the candidate had lost before the last fold
-     */
-    public record Tried(Candidate candidate, double accuracy, double macroF1, int folds, boolean isDropped) {
-        public String description() {
-            return describe(candidate, folds, isDropped);
-        }
-    }
-
-    /** Names the settings of a candidate, and says if its scores cover only some folds. */
-    static String describe(Candidate candidate, int folds, boolean isDropped) {
-        return candidate.trainer() + ", recipe " + candidate.name()
-                + (isDropped ? " (dropped after " + NumberFormats.count(folds, "fold") + ")" : "");
-    }
+    /** A candidate's accuracy and macro F1 on held-out folds. */
+    public record Tried(Candidate candidate, double accuracy, double macroF1, int folds) {}
 
     /** Adds the candidates to the contents of the metrics file. */
     public void addTo(ObjectNode metrics) {
@@ -52,8 +36,12 @@ public record Choice(List<Tried> tried, Candidate best) {
     /** Describes each candidate in one line that starts with its scores. */
     public List<String> lines() {
         return tried.stream()
-                .map(one ->
-                        String.format(Locale.ROOT, "%.4f %.4f %s", one.accuracy(), one.macroF1(), one.description()))
+                .map(one -> String.format(
+                        Locale.ROOT,
+                        "%.4f %.4f %s",
+                        one.accuracy(),
+                        one.macroF1(),
+                        one.candidate().description()))
                 .toList();
     }
 }

@@ -106,7 +106,7 @@ public sealed interface Outcome {
     /**
      * The outcome of training from scratch.
      *
-     * @param choice the compared settings, if there were several
+     * @param choice the settings that were cross-validated
      * @param unseenSites the scores on additional folds by site
      */
     record FromScratch(
@@ -114,14 +114,14 @@ public sealed interface Outcome {
             Corpus corpus,
             ScoredModel scored,
             Function<List<Example>, Model> learner,
-            Optional<Choice> choice,
+            Choice choice,
             Optional<Scores> unseenSites,
             Optional<String> objection)
             implements SingleLabel {
         @Override
         public ObjectNode metrics() {
             ObjectNode metrics = scored.metrics();
-            choice.ifPresent(made -> made.addTo(metrics));
+            choice.addTo(metrics);
             return metrics;
         }
     }
@@ -194,17 +194,8 @@ public sealed interface Outcome {
             warnings = List.copyOf(warnings);
         }
 
-        /**
-         * A candidate and its held-out scores.
-         *
-         * @param folds the number of folds that the scores cover
-         * @param isDropped whether the candidate had lost before the last fold
-         */
-        public record Tried(Candidate candidate, MultiLabelScores scores, int folds, boolean isDropped) {
-            public String description() {
-                return Choice.describe(candidate, folds, isDropped);
-            }
-        }
+        /** A candidate and its held-out scores. */
+        public record Tried(Candidate candidate, MultiLabelScores scores) {}
 
         public MultiLabelScores scores() {
             return chosen.scores();

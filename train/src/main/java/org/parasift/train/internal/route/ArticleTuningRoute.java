@@ -50,19 +50,20 @@ final class ArticleTuningRoute implements Route {
         ArticleFit tuned = new ArticleFit(base, corpus, options.seed());
 
         progress.step("training from scratch", 2, STEPS);
-        Candidate settings = Candidate.fast(corpus);
-        LinearTraining scratch = LinearTraining.of(corpus, () -> options.split(corpus), settings, options)
-                .validated();
+        Candidate settings = Candidate.forCleaning();
+        LinearTraining scratch = LinearTraining.of(
+                corpus, () -> options.split(corpus), settings, options, Progress.silent(progress.readsFoldModels()));
         List<Fold> scratchFolds = scratch.fitted();
 
         progress.step("cross-validating the fine-tuned model", 3, STEPS);
         List<Fold> tunedFolds = tuned.crossValidate(scratch.split());
-        HeldOut heldOut = HeldOut.of(tuned, scratch.crossValidate(LabelOptions.MOST_PROBABLE), tunedFolds);
+        HeldOut heldOut = HeldOut.of(tuned, scratch.predictions(LabelOptions.MOST_PROBABLE), tunedFolds);
         Optional<HeldOut> bySite = options.siteSplit(corpus).map(sites -> {
             progress.step("cross-validating by site", 4, STEPS);
             return HeldOut.of(
                     tuned,
-                    LinearTraining.of(corpus, () -> sites, settings, options).crossValidate(LabelOptions.MOST_PROBABLE),
+                    LinearTraining.of(corpus, () -> sites, settings, options, Progress.NONE)
+                            .predictions(LabelOptions.MOST_PROBABLE),
                     tuned.knowsAllArticles() ? List.of() : tuned.crossValidate(sites));
         });
         ModelSelection selection =
@@ -98,7 +99,7 @@ final class ArticleTuningRoute implements Route {
 
     /** Fits the model from scratch on all rows, which few runs need. */
     private static ScoredModel finished(LinearTraining scratch) {
-        return scratch.train(LabelOptions.MOST_PROBABLE, List.of(), Progress.NONE, fold -> {});
+        return scratch.train(LabelOptions.MOST_PROBABLE, List.of());
     }
 
     /** Checks the labels, and compares the chosen model's held-out predictions with the base model under each fold's topic filter. */

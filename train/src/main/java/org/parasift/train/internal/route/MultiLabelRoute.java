@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.MultiLabelClassifier;
@@ -47,8 +46,10 @@ import org.parasift.train.internal.tuning.GuessingCheck;
 record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) implements Route {
     private static final String REASON = "one linear model per label, because a text may have several labels";
 
-    /** With more texts, three folds are enough; smaller data has five. */
-    private static final int ENOUGH_FOR_THREE_FOLDS = 2_000;
+    private static final int FOLDS = 5;
+
+    /** Progress counts this many steps for a cross-validation, and one for the rest. */
+    private static final int PER_CANDIDATE = 9;
 
     /** A label with fewer texts is unlikely to be learned. */
     private static final int FEW_TEXTS = 3;
@@ -67,7 +68,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
 
     /**
      * Trains the candidate with the highest mean of micro and macro F1 in cross-validation; the first one in a tie.
-     * A default candidate is dropped as soon as it is unlikely to win.
+     *
      *
      * @throws InputException if the data has no label, too many, or too few texts to hold any out
      */
@@ -75,29 +76,25 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
     public Outcome.MultiLabel train(Progress progress) {
         List<Candidate> candidates = Candidates.of(corpus, options);
         Split split = split();
-        int steps = candidates.size() * split.folds() + 1;
+        int steps = PER_CANDIDATE * candidates.size() + 1;
         List<Tried> tried = new ArrayList<>();
         MultiLabelValidation best = null;
-        Tried chosen = null;
         for (Candidate candidate : candidates) {
-            int before = tried.size() * split.folds();
-            Optional<MultiLabelValidation> rival = Optional.ofNullable(options.hasDefaultMethod() ? best : null);
-            MultiLabelValidation own =
-                    MultiLabelValidation.of(corpus, split, candidate, rival, options.seed(), fold -> {
-                        Interrupts.check();
-                        progress.step("fold " + (fold + 1) + " of " + split.folds(), before + fold, steps);
-                    });
-            tried.add(new Tried(candidate, own.heldOut().scores(), own.folds(), own.isDropped()));
-            if (best == null
-                    || (!own.isDropped()
-                            && own.heldOut().objective() > best.heldOut().objective())) {
+            int before = PER_CANDIDATE * tried.size();
+            progress.step("cross-validating", before, steps);
+            Progress part = progress.part(before, before + PER_CANDIDATE, steps);
+            MultiLabelValidation own = MultiLabelValidation.of(corpus, split, candidate, options.seed(), percent -> {
+                Interrupts.check();
+                part.advance("fitting", percent, 100);
+            });
+            tried.add(new Tried(candidate, own.scores()));
+            if (best == null || own.objective() > best.objective()) {
                 best = own;
-                chosen = tried.getLast();
             }
         }
         Objects.requireNonNull(best);
-        Objects.requireNonNull(chosen);
-        progress.step("fitting on all rows", steps - 1, steps);
+        progress.step("completing the model", steps - 1, steps);
+        Tried chosen = tried.get(candidates.indexOf(best.candidate()));
         return new Outcome.MultiLabel(
                 REASON, corpus, split, classifier(fit(split, best)), tried, chosen, warnings(chosen.scores()));
     }
@@ -123,7 +120,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
             throw CorpusChecks.invalid(
                     texts, labels + " labels", "at most " + SparseWeights.MAX_LABELS + "; see --label-column");
         }
-        Split split = Split.byText(withUniformCells(), corpus.size() > ENOUGH_FOR_THREE_FOLDS ? 3 : 5, options.seed());
+        Split split = Split.byText(withUniformCells(), FOLDS, options.seed());
         if (split.folds() < 2) {
             throw CorpusChecks.invalid(texts, "only one text and its near-duplicates", "two or more different texts");
         }
@@ -146,7 +143,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
     private MultiLabelModelImpl fit(Split split, MultiLabelValidation best) {
         Candidate candidate = best.candidate();
         Recipe recipe = candidate.recipe();
-        BinaryRelevance.Fit fit = best.training().fit(text -> true, candidate.trainer(), options.seed());
+        BinaryRelevance.Fit fit = best.onAll().get();
         MultiLabelCalibration calibration = best.calibration();
         List<LabelWeights> calibrated = IntStream.range(0, corpus.labels().size())
                 .mapToObj(label -> fit.perLabel()
@@ -156,7 +153,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         SparseWeights weights = SparseWeights.of(fit.keys(), calibrated);
         SortedMap<String, String> manifest = TrainingColumns.addTo(
                 TrainingManifest.ofMultiLabel(
-                        corpus, split, best.heldOut().scores(), recipe, candidate.trainer(), options.seed()),
+                        corpus, split, best.scores(), recipe, candidate.trainer(), options.seed()),
                 corpus.columns());
         manifest.put("weights", Integer.toString(weights.size()));
         manifest.putAll(fit.provenance());

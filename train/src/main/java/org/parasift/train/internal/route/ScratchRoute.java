@@ -31,23 +31,24 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * @param reason says why this route applies
  */
 record ScratchRoute(TrainingData data, TrainingOptions options, String reason) implements Route {
+    // Progress counts the cross-validation as nine tenths of the work.
+    private static final int CROSS_VALIDATION = 9;
+    private static final int STEPS = 10;
+
     /** The built-in model checks the labels of at most this many rows. */
     private static final int MAX_CHECKED_ROWS = 2000;
 
     @Override
     public Outcome.FromScratch train(Progress progress) {
         Corpus corpus = data.corpus();
-        Candidates.Selected selected =
-                Candidates.of(corpus, options).select(corpus, () -> options.split(corpus), options, progress);
-        // Progress counts the final run as the last part of the work, after one part for each candidate that was tried.
-        int tried = selected.lines().size();
+        Candidates.Selected selected = Candidates.of(corpus, options)
+                .select(corpus, () -> options.split(corpus), options, progress.part(0, CROSS_VALIDATION, STEPS));
+        selected.training().fitted().forEach(fold -> progress.fold(fold.model(), fold.predictions()));
+        progress.step("completing the model", CROSS_VALIDATION, STEPS);
         ScoredModel scored = selected.training()
-                .train(
-                        labelOptions(),
-                        selected.lines(),
-                        (what, done, of) -> progress.step(what, tried * of + done, (tried + 1) * of),
-                        fold -> progress.fold(fold.model(), fold.predictions()))
+                .train(labelOptions(), selected.choice().lines())
                 .withRemovals();
+
         if (!DropLabelRequirement.isIn(scored.model().manifest())) {
             scored = scored.warned(adviceOnCleaning().stream().toList());
         }
@@ -90,8 +91,8 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
     }
 
     private Scores scores(Candidate settings, Split split) {
-        List<Prediction> heldOut =
-                LinearTraining.of(data.corpus(), () -> split, settings, options).crossValidate(labelOptions());
+        List<Prediction> heldOut = LinearTraining.of(data.corpus(), () -> split, settings, options, Progress.NONE)
+                .predictions(labelOptions());
         return Scores.of(data.corpus().labels(), heldOut, options.seed(), Intervals.NONE);
     }
 

@@ -82,11 +82,11 @@ final class TextTuningRoute implements Route {
             progress.step("cross-validating the fine-tuned model", 2, STEPS);
             folds = crossValidate(table, split, progress);
             progress.step("training from scratch", 3, STEPS);
-            scratch = Candidates.defaults(corpus).select(corpus, () -> split, options, Progress.NONE);
+            scratch = Candidates.defaults(corpus, Optional.empty()).select(corpus, () -> split, options, Progress.NONE);
         } finally {
             onAll.quietlyJoin(); // an interrupted run leaves no work behind
         }
-        List<Prediction> ofScratch = scratch.training().crossValidate(labelOptions);
+        List<Prediction> ofScratch = scratch.training().predictions(labelOptions);
         Model tuned = onAll.join();
         boolean allowsThresholds = ModelImpl.of(tuned).singleTexts().isPresent();
         ThresholdChoice thresholds =
@@ -111,7 +111,7 @@ final class TextTuningRoute implements Route {
         Evaluation evaluation = Evaluation.of(labels, corpus, ofTuned, List.of(), tuned.policy());
         ScoredModel scored = data.named(
                 ScoredModel.fineTuned(thresholds.applyTo(tuned), base.name(), corpus, options.seed(), split, evaluation)
-                        .withChoice(scratch.lines())
+                        .withChoice(scratch.choice().lines())
                         .warned(warnings));
         return new Outcome.FineTuning(
                 data.reason(),
@@ -140,12 +140,12 @@ final class TextTuningRoute implements Route {
     }
 
     private static ObjectNode metrics(
-            ScoredModel scored, ModelSelection selection, ModelSelection removals, Optional<Choice> choice) {
+            ScoredModel scored, ModelSelection selection, ModelSelection removals, Choice choice) {
         ObjectNode metrics = scored.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
         ObjectNode candidates = metrics.putObject("selection");
         selection.writeTo(candidates);
         removals.addTo(candidates, "removed");
-        choice.ifPresent(made -> made.addTo(metrics));
+        choice.addTo(metrics);
         return metrics;
     }
 

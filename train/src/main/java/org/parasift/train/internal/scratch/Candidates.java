@@ -4,77 +4,95 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Choice;
+import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
- * Lists the trainers and recipes that a run from scratch compares, and selects one by cross-validation. The most accurate
- * wins, or the first in a tie. If the first is preferred, another one is dropped as soon as it is unlikely to replace it.
+ * Lists the settings of a run from scratch, and selects one by cross-validation. A run on single texts without options has only
+ * one. There are more if the user names several trainers or recipes or an encoder, or if the rows may have a layout.
  *
- * @param prefersFirst whether these are defaults, of which another one must be clearly better than the first
+ * @param preferred the most accurate of these is selected, or the first in a tie
+ * @param challengers these replace it only if they are clearly more accurate
  */
-public record Candidates(List<Candidate> all, boolean prefersFirst) {
-    /** The standard errors by which a candidate must lead a preferred one. */
+public record Candidates(List<Candidate> preferred, List<Candidate> challengers) {
+
+    /** The standard errors by which a challenger must lead. */
     private static final double CLEAR_LEAD = 1.5;
 
-    /** The one-sided 95% quantile of the normal distribution. */
-    private static final double UNLIKELY = 1.645;
-
-    /** No candidate is dropped on fewer held-out rows, whose folds take little time anyway. */
-    static final int MIN_ROWS_TO_DROP = 500;
-
     public Candidates {
-        all = List.copyOf(all);
+        preferred = List.copyOf(preferred);
+        challengers = List.copyOf(challengers);
     }
 
-    /** The settings to train with, their training with the folds that are already fitted, and the comparison if there were several. */
-    public record Selected(Candidate best, LinearTraining training, Optional<Choice> choice) {
-        /** Describes the compared settings for the manifest. */
-        public List<String> lines() {
-            return choice.map(Choice::lines).orElse(List.of());
-        }
-    }
-
-    /** Returns the candidates of a run without options. */
-    public static Candidates defaults(Corpus corpus) {
-        return new Candidates(DefaultSettings.candidates(corpus, Optional.empty()), true);
-    }
+    /** The settings to train with, their cross-validation, and the scores of all that were tried. */
+    public record Selected(Candidate best, LinearTraining training, Choice choice) {}
 
     /** Returns the candidates that the options name, or else the defaults. */
     public static Candidates of(Corpus corpus, TrainingOptions options) {
         if (!options.hasDefaultMethod()) {
-            return new Candidates(named(options, TrainerSpec.USUAL, Candidate.defaultRecipeName(corpus)), false);
+            return named(corpus, options);
         }
-        return new Candidates(
-                options.encoder()
-                        .map(encoder -> EncoderCandidates.of(corpus, encoder))
-                        .orElseGet(() -> DefaultSettings.candidates(corpus, options.vectors())),
-                true);
+        Optional<SentenceEncoder> encoder = options.encoder();
+        if (encoder.isEmpty()) {
+            return defaults(corpus, options.vectors());
+        }
+        List<Candidate> all = new ArrayList<>(EncoderCandidates.of(corpus, encoder.get(), 1));
+        all.addAll(defaults(corpus, Optional.empty()).all());
+        return new Candidates(all.subList(0, 1), all.subList(1, all.size()));
+    }
+
+    /** Rows that name their article are single texts, unless the features of their layout win. */
+    public static Candidates defaults(Corpus corpus, Optional<VectorTable> vectors) {
+        Candidate ofTexts = DefaultSettings.forTexts(corpus, vectors);
+        if (corpus.standalone()) {
+            return new Candidates(List.of(ofTexts), List.of());
+        }
+        return CleaningLabels.areStandard(corpus) && vectors.isEmpty()
+                ? new Candidates(List.of(Candidate.forCleaning(), ofTexts), List.of())
+                : new Candidates(List.of(ofTexts), List.of(DefaultSettings.withLayout(corpus, vectors)));
+    }
+
+    private static Candidates named(Corpus corpus, TrainingOptions options) {
+        if (corpus.standalone() || !options.recipes().isEmpty()) {
+            return new Candidates(named(options, TrainerSpec.USUAL, "texts"), List.of());
+        }
+        List<Candidate> withLayout = named(options, TrainerSpec.USUAL, "articles");
+        return CleaningLabels.areStandard(corpus)
+                ? new Candidates(withLayout, List.of())
+                : new Candidates(named(options, TrainerSpec.USUAL, "texts"), withLayout);
     }
 
     /** Lists the candidates for multi-label data. */
     public static List<Candidate> of(MultiLabelCorpus corpus, TrainingOptions options) {
         Optional<SentenceEncoder> encoder = options.encoder();
-        if (options.hasDefaultMethod() && encoder.isPresent()) {
-            return EncoderCandidates.of(corpus, encoder.get());
+        Candidate usual = DefaultSettings.forTexts(
+                corpus.texts(), corpus.labels().size(), encoder.isPresent() ? Optional.empty() : options.vectors());
+        if (!options.hasDefaultMethod()) {
+            return named(options, usual.trainer(), "words");
         }
-        if (options.hasDefaultMethod() && options.vectors().isEmpty()) {
-            return DefaultSettings.candidates(corpus);
-        }
-        return named(options, DefaultSettings.MULTI_LABEL_TRAINER, "words");
+        List<Candidate> all = new ArrayList<>();
+        encoder.ifPresent(own -> all.addAll(
+                EncoderCandidates.of(corpus.texts(), own, corpus.labels().size())));
+        all.add(usual);
+        return all;
+    }
+
+    public List<Candidate> all() {
+        return Stream.concat(preferred.stream(), challengers.stream()).toList();
     }
 
     /** Combines each named recipe with each named trainer. A default stands in if the options name none. */
@@ -103,62 +121,46 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
         return new Candidate(trainer, recipe, isBuiltIn ? name.replace(Recipe.WITH_VECTORS, "") + suffix : name);
     }
 
-    /** Cross-validates the candidates, unless there is only one. Progress leaves one step for the final run, and gets no folds. */
+    /** Cross-validates the candidates. Progress gets no folds. */
     public Selected select(Corpus corpus, Supplier<Split> split, TrainingOptions options, Progress progress) {
-        if (all.size() == 1) {
-            return new Selected(all.get(0), LinearTraining.of(corpus, split, all.get(0), options), Optional.empty());
-        }
-        progress.step("trying 1 of " + all.size(), 0, all.size() + 1);
-        LinearTraining latest = LinearTraining.of(corpus, split, all.get(0), options)
-                .validated(progress.readsFoldModels(), any -> false);
-        List<Prediction> first = latest.uncalibrated();
-        List<Choice.Tried> tried = new ArrayList<>(List.of(scored(all.get(0), latest)));
+        List<Candidate> all = all();
+        LinearTraining latest = LinearTraining.of(corpus, split, all.getFirst(), options, begin(0, progress));
+        List<Choice.Tried> tried = new ArrayList<>(List.of(scored(all.getFirst(), latest)));
         LinearTraining ofBest = latest;
+        LinearTraining ofPreferred = latest;
         int best = 0;
         for (int i = 1; i < all.size(); i++) {
-            progress.step("trying " + (i + 1) + " of " + all.size(), i, all.size() + 1);
-            latest = latest.with(all.get(i))
-                    .validated(progress.readsFoldModels(), sofar -> prefersFirst && hasLost(sofar, first));
-            Choice.Tried own = scored(all.get(i), latest);
-            tried.add(own);
-            if (!own.isDropped()
-                    && own.accuracy() > tried.get(best).accuracy()
-                    && lead(latest.uncalibrated(), first) > (prefersFirst ? CLEAR_LEAD : 0)) {
+            latest = latest.with(all.get(i), begin(i, progress));
+            tried.add(scored(all.get(i), latest));
+            boolean isPreferred = i < preferred.size();
+            if (tried.get(i).accuracy() > tried.get(best).accuracy()
+                    && (isPreferred || lead(latest.uncalibrated(), ofPreferred.uncalibrated()) > CLEAR_LEAD)) {
                 best = i;
                 ofBest = latest;
+                ofPreferred = isPreferred ? latest : ofPreferred;
             }
         }
-        return new Selected(all.get(best), ofBest, Optional.of(new Choice(tried, all.get(best))));
+        return new Selected(all.get(best), ofBest, new Choice(tried, all.get(best)));
     }
 
+    /** Announces a candidate, and returns its part of the progress. */
+    private Progress begin(int index, Progress progress) {
+        int count = preferred.size() + challengers.size();
+        progress.step(count == 1 ? "cross-validating" : "trying " + (index + 1) + " of " + count, index, count);
+        return progress.part(index, index + 1, count);
+    }
+
+    /** Reads only the predicted labels, as sets of one, which is far cheaper than all scores. */
     private static Choice.Tried scored(Candidate candidate, LinearTraining training) {
-        Scores scores = Scores.of(
-                training.corpus().labels(),
-                training.uncalibrated(),
-                training.options().seed(),
-                Intervals.NONE);
-        int folds = training.fitted().size();
+        List<Prediction> rows = training.uncalibrated();
+        MultiLabelScores scores = MultiLabelScores.of(
+                rows.stream().map(row -> List.of(row.example().label())).toList(),
+                rows.stream().map(row -> List.of(row.label())).toList());
         return new Choice.Tried(
                 candidate,
-                scores.accuracy(),
+                scores.subsetAccuracy(),
                 scores.macroF1(),
-                folds,
-                folds < training.split().folds());
-    }
-
-    /** Returns whether a candidate is unlikely to lead clearly on all rows, given its predictions for the first ones. */
-    static boolean hasLost(List<Prediction> some, List<Prediction> first) {
-        return some.size() >= MIN_ROWS_TO_DROP
-                && isUnlikely(CLEAR_LEAD, lead(some, first), (double) some.size() / first.size());
-    }
-
-    /**
-     * Returns whether a candidate has less than a 5% chance of a required lead on all rows. Leads are in standard errors. If
-     * it leads by z on the fraction t of the rows, its final lead is normal with the mean z / sqrt(t) and the variance
-     * (1 - t) / t.
-     */
-    static boolean isUnlikely(double required, double lead, double fraction) {
-        return lead < required * Math.sqrt(fraction) - UNLIKELY * Math.sqrt(1 - fraction);
+                training.split().folds());
     }
 
     /** Returns McNemar's statistic, in standard errors, on the rows of {@code one} that exactly one candidate classifies correctly. */

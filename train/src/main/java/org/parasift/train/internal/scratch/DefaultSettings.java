@@ -1,63 +1,86 @@
 package org.parasift.train.internal.scratch;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.Candidate;
-import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
- * Selects the trainer and recipe when the user names neither.
+ * Derives the settings of the default learner from the size of the data. It is a linear SVM on the tf-idf of words and word pairs,
+ * and on pretrained vectors.
  *
- * <p>The default trainer is fast on large data, but on few rows its five unregularized epochs fit the rows that come first, and
- * word pairs that occur once dilute the words. Small data is therefore solved exactly, with pretrained vectors. Cross-validation
- * on a few dozen rows is too noisy to rank close candidates, so another one must be clearly better to replace that.
+ * <ul>
+ *   <li>The <em>cost</em> grows with the number of labels, because each label's rows are then a smaller part of its loss. Long
+ *       texts get the highest cost, because their labels are less noisy.
+ *   <li>The <em>length of the vectors</em>, which is their weight against the words, falls with the amount of text, because the
+ *       words become reliable. With very much text, vectors only take time.
+ * </ul>
  */
 public final class DefaultSettings {
-    /** A linear SVM. */
-    static final TrainerSpec MULTI_LABEL_TRAINER = TrainerSpec.parse("liblinear(loss=svm,cost=2,eps=0.2)");
 
-    /** Pretrained vectors do not help on data with more rows or characters. */
-    private static final int MAX_ROWS = 5_000;
+    // Costs are in hundredths, so that they print without rounding errors.
+    private static final int COST_PER_LABEL = 15;
+    private static final int MAX_COST = 200;
 
-    private static final long MAX_CHARS = 8_000_000;
+    /** The mean number of characters from which texts are long. */
+    private static final int LONG_TEXT = 600;
 
-    /** Up to this number of rows, the exact solution is still compared with the fast default, which gradually catches up. */
-    private static final int MAX_COMPARED_ROWS = 20_000;
+    /** The stopping tolerance. One of 0.1 takes nearly twice as long, and changes the accuracy by less than 0.001. */
+    private static final double EPS = 0.6;
 
-    private static final TrainerSpec EXACT = TrainerSpec.parse("liblinear(cost=30)");
+    // Vectors have the length 1 up to the first amount of text. It falls by a tenth for every factor of about three.
+    private static final double CHARS_FOR_FULL_VECTORS = 10_000;
+    private static final long MAX_CHARS_FOR_VECTORS = 10_000_000;
+    private static final int MIN_TENTHS = 4;
 
     private DefaultSettings() {}
 
-    /** Lists the candidates, the preferred one first. If the user asked for a table of {@code vectors}, every candidate uses it. */
-    public static List<Candidate> candidates(Corpus corpus, Optional<VectorTable> vectors) {
-        Candidate fast = Candidate.fast(corpus);
-        // With on-topic and spam, layout matters more than meaning, and fine-tuning is the method for few labels.
-        boolean isForCleaning = !corpus.standalone() && CleaningLabels.areStandard(corpus);
-        if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
-            return List.of(fast);
-        }
-        Recipe combined = fast.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), true);
-        Candidate first = new Candidate(EXACT, combined, fast.name() + Recipe.WITH_VECTORS);
-        return vectors.isPresent() ? List.of(first) : List.of(first, Candidate.of(EXACT, "words"), fast);
+    /** Returns the settings for single texts. If the user asked for a table of {@code vectors}, they use it. */
+    public static Candidate forTexts(Corpus corpus, Optional<VectorTable> vectors) {
+        return forTexts(corpus, corpus.labels().size(), vectors);
     }
 
-    /** Lists the candidates for multi-label data: tf-idf of words and, on small data, words with vectors. */
-    static List<Candidate> candidates(MultiLabelCorpus corpus) {
-        Candidate words = Candidate.of(MULTI_LABEL_TRAINER, "words");
-        return isWithin(MAX_ROWS, corpus.texts())
-                ? List.of(Candidate.of(MULTI_LABEL_TRAINER, "words" + Recipe.WITH_VECTORS), words)
-                : List.of(words);
+    /** Returns the settings for single texts with a number of labels, of which each text may have several. */
+    static Candidate forTexts(Corpus corpus, int labels, Optional<VectorTable> vectors) {
+        return of(corpus, labels, Recipe.texts(), "texts", vectors);
     }
 
-    private static boolean isWithin(int maxRows, Corpus corpus) {
+    /** Returns the same settings, with the features of the layout added. */
+    static Candidate withLayout(Corpus corpus, Optional<VectorTable> vectors) {
+        return of(corpus, corpus.labels().size(), Recipe.articles(), "articles", vectors);
+    }
+
+    private static Candidate of(Corpus corpus, int labels, Recipe words, String name, Optional<VectorTable> vectors) {
         List<Example> rows = corpus.counted();
-        return rows.size() <= maxRows
-                && rows.stream().mapToLong(row -> row.text().length()).sum() <= MAX_CHARS;
+        long chars = rows.stream().mapToLong(row -> row.text().length()).sum();
+        TrainerSpec svm = trainer(labels, rows.size(), chars);
+        if (vectors.isEmpty() && chars > MAX_CHARS_FOR_VECTORS) {
+            return new Candidate(svm, words.with(Weighting.TFIDF), name);
+        }
+        List<FeatureFamily> families = new ArrayList<>(words.families());
+        families.add(new VectorColumns(vectors.orElseGet(VectorTable::builtIn), vectorLength(chars), true));
+        return new Candidate(
+                svm, new Recipe(words.tailorings(), families, Weighting.TFIDF), name + Recipe.WITH_VECTORS);
+    }
+
+    /** Returns the SVM for a number of labels and rows, and the characters of all rows. */
+    public static TrainerSpec.LibLinear trainer(int labels, int rows, long chars) {
+        int cost =
+                chars >= (long) LONG_TEXT * rows ? MAX_COST : Math.min(MAX_COST, COST_PER_LABEL * Math.max(2, labels));
+        return new TrainerSpec.LibLinear(TrainerSpec.LibLinear.Loss.SVM, cost / 100.0, EPS, false);
+    }
+
+    /** Returns the length of a text's vector, given the characters of all rows. Its words have the length 1. */
+    public static double vectorLength(long chars) {
+        double factors = 2 * StrictMath.log10(Math.max(1, chars / CHARS_FOR_FULL_VECTORS));
+        return Math.max(MIN_TENTHS, 10 - Math.round(factors)) / 10.0;
     }
 }

@@ -2,9 +2,7 @@ package org.parasift.train.internal.scratch;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
@@ -12,12 +10,11 @@ import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.TribuoTrainers;
 import org.parasift.train.internal.options.Candidate;
 
-/** Lists the settings that a run with a sentence encoder compares: the encoder with words, alone, and then the usual ones. */
+/** Lists the settings that a run with a sentence encoder compares with the default: the encoder with words, and alone. */
 final class EncoderCandidates {
     /** The suffix of a recipe's name that says that it also reads the encoder. */
     static final String WITH_ENCODER = "+encoder";
@@ -38,31 +35,18 @@ final class EncoderCandidates {
 
     private EncoderCandidates() {}
 
-    /** Lists the candidates, the preferred one first. */
-    static List<Candidate> of(Corpus corpus, SentenceEncoder encoder) {
-        return Stream.concat(
-                        withEncoder(corpus, encoder, 1), DefaultSettings.candidates(corpus, Optional.empty()).stream())
-                .toList();
-    }
+    /** Lists the candidates, the preferred one first. Multi-label data has one model per label. */
+    static List<Candidate> of(Corpus corpus, SentenceEncoder encoder, int models) {
 
-    /** Lists the candidates for multi-label data. */
-    static List<Candidate> of(MultiLabelCorpus corpus, SentenceEncoder encoder) {
-        return Stream.concat(
-                        withEncoder(corpus.texts(), encoder, corpus.labels().size()),
-                        DefaultSettings.candidates(corpus).stream())
-                .toList();
-    }
-
-    private static Stream<Candidate> withEncoder(Corpus corpus, SentenceEncoder encoder, int models) {
         long rows = corpus.counted().size();
         VectorTable table = VectorTable.ofEncoder(encoder);
         Recipe alone = new Recipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
-        Recipe words = Candidate.fast(corpus).recipe();
+        Recipe words = Recipe.named("texts").orElseThrow();
         List<FeatureFamily> both = new ArrayList<>(words.families());
         both.add(new VectorColumns(table, rows <= FEW_ROWS ? 1 : REDUCED_SCALE, true));
         Recipe combined = new Recipe(words.tailorings(), both, words.weighting());
-        String name = Candidate.defaultRecipeName(corpus) + WITH_ENCODER;
-        return Stream.of(
+        String name = "texts" + WITH_ENCODER;
+        return List.of(
                 new Candidate(trainer(COST_WITH_WORDS, rows * models), combined, name),
                 new Candidate(trainer(COST_ALONE, rows * models), alone, "encoder"));
     }

@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ForkJoinTask;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -20,22 +18,29 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.CalibrationChoice;
+import org.parasift.train.internal.calibration.CalibrationMethod;
 import org.parasift.train.internal.calibration.ThresholdChoice;
 import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.eval.Interrupts;
 import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.fit.LinearTrainer;
+import org.parasift.train.internal.fit.SvmFolds;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.result.TrainingManifest;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
- * Cross-validates, calibrates and fits a model on the counted rows. The same data and options give the same model.
+ * The cross-validation of one trainer and recipe on the counted rows, from which {@link #train} makes a calibrated model. The same
+ * data and options give the same model.
  *
- * @param fitted the first folds, which are already fitted
+ * @param fitted the folds
+ * @param svm the fit on all rows, if the trainer makes it together with the folds
  */
 public record LinearTraining(
         Corpus corpus,
@@ -43,79 +48,85 @@ public record LinearTraining(
         ExtractedRows rows,
         TrainerSpec trainer,
         TrainingOptions options,
-        List<Fold> fitted) {
-    /** Besides the folds, progress counts reading the data, the final fit, and writing. */
-    private static final int OTHER_STEPS = 3;
+        List<Fold> fitted,
+        Optional<SvmFolds> svm) {
 
-    /** Prepares to train on given folds. */
-    public static LinearTraining of(Corpus corpus, Supplier<Split> folds, Candidate settings, TrainingOptions options) {
+    /** The progress of the cross-validation is counted in percent. */
+    private static final int ALL = 100;
+
+    /** Extracts the features, and cross-validates on given folds. */
+    public static LinearTraining of(
+            Corpus corpus, Supplier<Split> folds, Candidate settings, TrainingOptions options, Progress progress) {
         settings.recipe().compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
         ForkJoinTask<ExtractedRows> extraction = ForkJoinTask.adapt(
                         () -> new ExtractedRows(corpus.counted(), settings.recipe()))
                 .fork();
         Split split = folds.get();
-        return new LinearTraining(corpus, split, extraction.join(), settings.trainer(), options, List.of());
+        return validate(corpus, split, extraction.join(), settings.trainer(), options, progress);
     }
 
-    /** Prepares to train with other settings on the same folds. The features are reused if the recipe is the same. */
-    LinearTraining with(Candidate other) {
+    /** Cross-validates other settings on the same folds. The features are reused if the recipe is the same. */
+    LinearTraining with(Candidate other, Progress progress) {
         ExtractedRows own =
                 rows.recipe().equals(other.recipe()) ? rows : new ExtractedRows(corpus.counted(), other.recipe());
-        return new LinearTraining(corpus, split, own, other.trainer(), options, List.of());
+        return validate(corpus, split, own, other.trainer(), options, progress);
     }
 
-    /** Fits all folds, and keeps them for {@link #train} and {@link #crossValidate}. */
-    public LinearTraining validated() {
-        return validated(true, any -> false);
-    }
-
-    /**
-     * Fits the folds in batches, and keeps them for {@link #train} and {@link #crossValidate}.
-     *
-     * @param isEnough receives the {@link #uncalibrated} predictions after each batch, and says whether to stop
-     */
-    LinearTraining validated(boolean keepsModels, Predicate<List<Prediction>> isEnough) {
-        List<Fold> done = new ArrayList<>();
-        do {
-            int first = done.size();
-            int batch = Math.min(CrossValidator.DEFAULT.threads(), split.folds() - first);
-            for (Fold fold : CrossValidator.DEFAULT.map(batch, i -> fold(first + i))) {
-                done.add(keepsModels ? fold : new Fold(Optional.empty(), fold.predictions()));
-            }
-        } while (done.size() < split.folds() && !isEnough.test(predictions(done)));
-        return new LinearTraining(corpus, split, rows, trainer, options, done);
-    }
-
-    /**
-     * Trains the model.
-     *
-     * @param tried the settings that were compared, if any, with their scores
-     * @param done receives each fold, in order
-     */
-    public ScoredModel train(LabelOptions labels, List<String> tried, Progress progress, Consumer<Fold> done) {
-        int folds = split.folds();
-        int steps = folds + OTHER_STEPS;
-        // The final fit is independent of the folds, so it uses the core that the last fold leaves idle.
-        ForkJoinTask<Model> onAll = ForkJoinTask.adapt(() -> {
-            Model model = rows.fit(trainer, options.seed());
-            return ModelImpl.of(model).withNames(rows.names(model));
-        });
-        int last = folds - 1;
-        IntConsumer begins = fold -> {
-            progress.step("fold " + (fold + 1) + " of " + folds, fold + 1, steps);
-            if (fold == last) {
-                onAll.fork();
-            }
-        };
-        List<List<Prediction>> heldOut = heldOut(begins, done);
-        if (last % CrossValidator.DEFAULT.threads() != 0) {
-            onAll.fork();
+    private static LinearTraining validate(
+            Corpus corpus,
+            Split split,
+            ExtractedRows rows,
+            TrainerSpec trainer,
+            TrainingOptions options,
+            Progress progress) {
+        // Fold models are compacted like the final one, so that the calibration and scores hold for it.
+        boolean compacts = options.maxFeatures() > 0;
+        Optional<SvmFolds> svm = LinearTrainer.asSvm(trainer)
+                .filter(_ -> split.folds() > 1)
+                .map(spec -> SvmFolds.fit(
+                        rows, split, spec, options.seed(), compacts || progress.readsFoldModels(), percent -> {
+                            Interrupts.check();
+                            progress.advance("fitting", percent, ALL);
+                        }));
+        if (svm.isPresent() && !compacts) {
+            return new LinearTraining(
+                    corpus, split, rows, trainer, options, svm.get().folds(), svm);
         }
-        CalibrationChoice chosen = calibrate(heldOut);
+        List<String> labels = corpus.labels();
+        List<Fold> folds = new ArrayList<>();
+        CrossValidator.DEFAULT.run(
+                split.folds(),
+                fold -> {
+                    List<Example> train = split.train(fold);
+                    if (!CrossValidator.canTrain(train)) {
+                        return Fold.constant(train, labels, split.test(fold));
+                    }
+                    Model model = svm.flatMap(all -> all.folds().get(fold).model())
+                            .orElseGet(() -> rows.fit(train, trainer, options.seed()));
+                    return Fold.of(compact(model, options), labels, split.test(fold));
+                },
+                fold -> progress.step("fold " + (fold + 1) + " of " + split.folds(), fold, split.folds()),
+                fold -> folds.add(progress.readsFoldModels() ? fold : new Fold(Optional.empty(), fold.predictions())));
+        return new LinearTraining(corpus, split, rows, trainer, options, folds, svm);
+    }
+
+    /**
+     * Completes the model of all rows, and scores it by the folds.
+     *
+     * @param tried the settings that were cross-validated, with their scores
+     */
+    public ScoredModel train(LabelOptions labels, List<String> tried) {
+        // This is independent of the scores, so it runs in parallel with them.
+        ForkJoinTask<ModelImpl> onAll = ForkJoinTask.adapt(() -> {
+                    Model model = svm.map(SvmFolds::model).orElseGet(() -> rows.fit(trainer, options.seed()));
+                    return ModelImpl.of(model).withNames(rows.names(model));
+                })
+                .fork();
+        CalibrationChoice chosen = calibrate();
         ThresholdChoice thresholds = ThresholdChoice.of(chosen.folds(), corpus.labels(), labels);
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, thresholds.predictions());
-        progress.step("fitting on all rows", folds + 1, steps);
+
         SortedMap<String, String> manifest =
                 TrainingManifest.of(corpus, split, evaluation, rows.recipe(), trainer, options.seed());
         manifest.put("calibration", chosen.text());
@@ -123,13 +134,12 @@ public record LinearTraining(
         if (options.maxFeatures() > 0) {
             manifest.put("compact", Integer.toString(options.maxFeatures()));
         }
-        Model model = ModelImpl.of(compact(ModelImpl.of(onAll.join()).with(chosen.calibration())))
+        Model model = ModelImpl.of(compact(onAll.join().with(chosen.calibration()), options))
                 .withGolden(Fitter.GOLDEN);
-        manifest.putAll(rows.provenance(trainer));
+        manifest.putAll(svm.map(SvmFolds::manifest).orElseGet(() -> rows.provenance(trainer)));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
-        progress.step("writing", steps - 1, steps);
         ScoredModel scored = new ScoredModel(split, evaluation, model, warnings(tried.size()));
-        return hasSeenArticle() || !labels.dropLabels().isEmpty() ? scored : scored.requiringDropLabel();
+        return knowsStories() || !labels.dropLabels().isEmpty() ? scored : scored.requiringDropLabel();
     }
 
     /** Sets which labels cleaning removes, and from which probability. */
@@ -145,50 +155,41 @@ public record LinearTraining(
         return labels.dropLabels().isEmpty() ? ruled : ruled.withDropLabels(labels.dropLabels());
     }
 
-    private boolean hasSeenArticle() {
-        return !corpus.standalone()
+    /**
+     * Tests whether the model has learned what the story of an article looks like. Rows that share an id may be comments or
+     * reviews, so either the labels must say so, or the user must have asked for the layout.
+     */
+    private boolean knowsStories() {
+        boolean isMeantForArticles = corpus.labels().stream().anyMatch(CleaningLabels::namesStory)
+                || (!options.recipes().isEmpty() && rows.recipe().readsLayout());
+        return isMeantForArticles
+                && !corpus.standalone()
                 && corpus.articles().stream()
                         .anyMatch(article -> article.paragraphs().size() > 1);
     }
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */
-    public List<Prediction> crossValidate(LabelOptions labels) {
-        CalibrationChoice calibrated = calibrate(heldOut(fold -> {}, fold -> {}));
-        return ThresholdChoice.of(calibrated.folds(), corpus.labels(), labels).predictions();
+    public List<Prediction> predictions(LabelOptions labels) {
+        return ThresholdChoice.of(calibrate().folds(), corpus.labels(), labels).predictions();
     }
 
-    /** Returns the predictions of the {@link #fitted} folds without calibration or thresholds, fold by fold. */
+    /** Returns the predictions of the folds without further calibration or thresholds, fold by fold. */
     List<Prediction> uncalibrated() {
-        return predictions(fitted);
+        return fitted.stream().flatMap(fold -> fold.predictions().stream()).toList();
     }
 
-    private static List<Prediction> predictions(List<Fold> folds) {
-        return folds.stream().flatMap(fold -> fold.predictions().stream()).toList();
-    }
-
-    private List<List<Prediction>> heldOut(IntConsumer begins, Consumer<Fold> done) {
-        List<List<Prediction>> predictions = new ArrayList<>();
-        CrossValidator.DEFAULT.run(
-                split.folds(), this::fold, begins, done.andThen(fold -> predictions.add(fold.predictions())));
-        return predictions;
-    }
-
-    /** Fold models are compacted like the final one, so that the calibration and scores hold for it. */
-    private Fold fold(int fold) {
-        if (fold < fitted.size()) {
-            return fitted.get(fold);
-        }
-        List<Example> train = split.train(fold);
-        return CrossValidator.canTrain(train)
-                ? Fold.of(compact(rows.fit(train, trainer, options.seed())), corpus.labels(), split.test(fold))
-                : Fold.constant(train, corpus.labels(), split.test(fold));
-    }
-
-    private Model compact(Model model) {
+    private static Model compact(Model model, TrainingOptions options) {
         return options.maxFeatures() > 0 ? ModelImpl.of(model).compact(options.maxFeatures()) : model;
     }
 
-    private CalibrationChoice calibrate(List<List<Prediction>> heldOut) {
+    /** The scaling of an SVM is its calibration, unless the user asks for a further one, or compacting changes the scores. */
+    private CalibrationChoice calibrate() {
+        List<List<Prediction>> heldOut = fitted.stream().map(Fold::predictions).toList();
+        if (svm.isPresent() && options.calibration() == CalibrationMethod.AUTO && options.maxFeatures() == 0) {
+            String reason = "the weights include a scaling on held-out folds, "
+                    + svm.get().scaling();
+            return new CalibrationChoice(CalibrationMethod.NONE, Calibration.NONE, heldOut, reason);
+        }
         return CalibrationChoice.of(
                 heldOut,
                 corpus.labels(),

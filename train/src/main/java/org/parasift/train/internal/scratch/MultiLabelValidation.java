@@ -1,19 +1,18 @@
 package org.parasift.train.internal.scratch;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.internal.calibration.HeldOutLabelScores;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
 import org.parasift.train.internal.fit.BinaryRelevance;
@@ -22,69 +21,46 @@ import org.parasift.train.internal.options.Candidate;
 /**
  * The cross-validation of one trainer and recipe on multi-label data.
  *
+ * @param onAll gives the fit on all texts
  * @param calibration the thresholds and scaling that the held-out scores suggest
- * @param heldOut the labels that each held-out text gets with that calibration
- * @param folds the number of folds that were fitted
- * @param isDropped whether the candidate had lost before the last fold
+ * @param scores those of the labels that the held-out texts get with that calibration
  */
 public record MultiLabelValidation(
         Candidate candidate,
-        BinaryRelevance training,
+        Supplier<BinaryRelevance.Fit> onAll,
         MultiLabelCalibration calibration,
-        HeldOutLabels heldOut,
-        int folds,
-        boolean isDropped) {
-    /** Further texts are not scored and further folds not trained, which bounds the memory for the held-out scores. */
+        MultiLabelScores scores) {
+
+    /** Further texts are not scored, which bounds the time of the search for thresholds. */
     private static final int MAX_HELD_OUT = 20_000;
 
     /**
      * Cross-validates a candidate.
      *
-     * @param rival the validation on the same folds that the candidate must beat; it is dropped once that is unlikely
-     * @param begins receives the index of each fold
+     * @param progress receives the percentage of the work that is done
      */
     public static MultiLabelValidation of(
-            MultiLabelCorpus corpus,
-            Split split,
-            Candidate candidate,
-            Optional<MultiLabelValidation> rival,
-            long seed,
-            IntConsumer begins) {
-        BinaryRelevance training = new BinaryRelevance(corpus, candidate.recipe());
-        int[] foldOf = foldOfEachText(corpus, split);
-        List<List<String>> actual = new ArrayList<>();
-        List<float[]> scores = new ArrayList<>();
-        for (int next = 0; ; next++) {
-            int fold = next;
-            begins.accept(fold);
-            BinaryRelevance.Fit fit = training.fit(text -> foldOf[text] != fold, candidate.trainer(), seed);
-            IntFunction<double[]> scorer = training.scorer(fit);
-            List<Integer> own = evenSample(
-                    IntStream.range(0, foldOf.length)
-                            .filter(text -> foldOf[text] == fold)
-                            .toArray(),
-                    MAX_HELD_OUT - scores.size());
-            own.forEach(text -> actual.add(corpus.labels(text)));
-            scores.addAll(own.parallelStream()
-                    .map(text -> heldOutScores(scorer.apply(text), fit))
-                    .toList());
-
-            boolean isLast = fold == split.folds() - 1 || scores.size() >= MAX_HELD_OUT;
-            if (isLast || (rival.isPresent() && scores.size() >= Candidates.MIN_ROWS_TO_DROP)) {
-                MultiLabelCalibration calibration = calibrate(corpus, actual, scores);
-                HeldOutLabels heldOut = new HeldOutLabels(actual, predict(corpus, calibration, scores));
-                if (isLast || heldOut.hasLostTo(rival.orElseThrow().heldOut)) {
-                    return new MultiLabelValidation(candidate, training, calibration, heldOut, fold + 1, !isLast);
-                }
-            }
-        }
-    }
-
-    private static MultiLabelCalibration calibrate(
-            MultiLabelCorpus corpus, List<List<String>> actual, List<float[]> scores) {
+            MultiLabelCorpus corpus, Split split, Candidate candidate, long seed, IntConsumer progress) {
+        BinaryRelevance.Validated validated = new BinaryRelevance(corpus, candidate.recipe())
+                .crossValidate(foldOfEachText(corpus, split), split.folds(), candidate.trainer(), seed, progress);
+        List<Integer> texts = evenSample(corpus.size());
+        List<List<String>> actual = texts.stream().map(corpus::labels).toList();
+        List<float[]> scores =
+                texts.stream().map(text -> validated.heldOut()[text]).toList();
         List<int[]> indices =
                 actual.stream().map(labels -> indices(labels, corpus)).toList();
-        return MultiLabelCalibration.fit(new HeldOutLabelScores(scores, indices), support(corpus));
+        MultiLabelCalibration calibration =
+                MultiLabelCalibration.fit(new HeldOutLabelScores(scores, indices), support(corpus));
+        return new MultiLabelValidation(
+                candidate,
+                validated.onAll(),
+                calibration,
+                MultiLabelScores.of(actual, predict(corpus, calibration, scores)));
+    }
+
+    /** Returns the measure by which thresholds and candidates are selected: the mean of micro and macro F1. */
+    public double objective() {
+        return (scores.microF1() + scores.macroF1()) / 2;
     }
 
     private static List<List<String>> predict(
@@ -120,10 +96,10 @@ public record MultiLabelValidation(
                 .toArray();
     }
 
-    private static List<Integer> evenSample(int[] texts, int max) {
-        int size = Math.min(texts.length, max);
+    private static List<Integer> evenSample(int texts) {
+        int size = Math.min(texts, MAX_HELD_OUT);
         return IntStream.range(0, size)
-                .mapToObj(i -> texts[(int) ((long) i * texts.length / size)])
+                .mapToObj(i -> (int) ((long) i * texts / size))
                 .toList();
     }
 
@@ -131,17 +107,5 @@ public record MultiLabelValidation(
         return labels.stream()
                 .mapToInt(label -> Collections.binarySearch(corpus.labels(), label))
                 .toArray();
-    }
-
-    /** A label that the other folds could not train gets an infinite score, which calibration ignores. */
-    private static float[] heldOutScores(double[] scores, BinaryRelevance.Fit fit) {
-        float[] row = new float[scores.length];
-        for (int label = 0; label < row.length; label++) {
-            row[label] = (float) scores[label];
-            if (fit.perLabel().get(label).isConstant()) {
-                row[label] = Math.copySign(Float.POSITIVE_INFINITY, row[label]);
-            }
-        }
-        return row;
     }
 }

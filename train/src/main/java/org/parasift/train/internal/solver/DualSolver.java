@@ -5,47 +5,37 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Solves LibLinear's two problems for one label against the rest, by coordinate descent in the dual over a {@link SolverMatrix}.
+ * Solves LibLinear's logistic regression (L2R_LR) for one label against the rest, by coordinate descent in the dual over a {@link
+ * SolverMatrix}.
  *
  * <pre>
- * minimize  |w|² / 2 + sum over rows i of C(i) * loss(y(i) * (w · x(i)))      y(i) = 1 or -1; w has the bias in it
- *           loss(z) = max(0, 1 - z)²        squared hinge   (LibLinear's L2R_L2LOSS_SVC_DUAL)
- *           loss(z) = ln(1 + exp(-z))       logistic        (LibLinear's L2R_LR)
+ * minimize  |w|² / 2 + sum over rows i of C(i) * ln(1 + exp(-y(i) * (w · x(i))))      y(i) = 1 or -1; w has the bias in it
  * </pre>
  *
- * Both are strictly convex, so the solution is unique. Each row has a dual variable {@code a(i)}, and
+ * This is strictly convex, so the solution is unique. Each row has a dual variable {@code a(i)}, and
  * {@code w = sum of a(i) y(i) x(i)}. A step solves for one {@code a(i)} with the others held fixed; it reads the row once to compute
  * {@code w · x(i)} and once to update {@code w}. Columns that only one row has need no weight: what they add to
  * {@code y(i) (w · x(i))} is {@code a(i)} times the square of their length.
  *
- * <ul>
- *   <li>Squared hinge: C.-J. Hsieh, K.-W. Chang, C.-J. Lin, S. S. Keerthi, S. Sundararajan, A dual coordinate descent method
- *       for large-scale linear SVM, ICML 2008, with their shrinking, and LibLinear's stopping rule: all projected
- *       gradients lie within {@code eps}.
- *   <li>Logistic: H.-F. Yu, F.-L. Huang, C.-J. Lin, Dual coordinate descent methods for logistic regression and maximum
- *       entropy models, Machine Learning 85, 2011. The step is solved for {@code t = ln(a / (C - a))} instead of {@code a},
- *       where the equation is nearly a straight line and has no poles. It stops by the rule of LibLinear's primal solver,
- *       made ten times stricter, which costs few extra passes: the gradient of the objective is
- *       {@code eps / 10 * min(positive, negative) / rows} times what it was at {@code w = 0}.
- *   <li>Both: R.-E. Fan, K.-W. Chang, C.-J. Hsieh, X.-R. Wang, C.-J. Lin, LIBLINEAR: A library for large linear
- *       classification, JMLR 9, 2008.
- * </ul>
+ * <p>The step is solved for {@code t = ln(a / (C - a))} instead of {@code a}, where the equation is nearly a straight line and has
+ * no poles. The solver stops by the rule of LibLinear's primal solver, made ten times stricter, which costs few extra passes: the
+ * gradient of the objective is {@code eps / 10 * min(positive, negative) / rows} times what it was at {@code w = 0}.
  *
- * Owned by one thread. Deterministic.
+ * <p>Sources: H.-F. Yu, F.-L. Huang, C.-J. Lin, Dual coordinate descent methods for logistic regression and maximum entropy models,
+ * Machine Learning 85, 2011; R.-E. Fan, K.-W. Chang, C.-J. Hsieh, X.-R. Wang, C.-J. Lin, LIBLINEAR: A library for large linear
+ * classification, JMLR 9, 2008.
+ *
+ * <p>Owned by one thread. Deterministic.
  */
 final class DualSolver {
     /** The pass limit, after which LibLinear also switches to another method. */
     static final int MAX_PASSES = 300;
 
-    /** A smaller projected gradient changes nothing. */
-    private static final double MIN_GRADIENT = 1e-12;
-
-    /** How much stricter the stopping rule for logistic regression is than LibLinear's. */
+    /** How much stricter the stopping rule is than LibLinear's. */
     private static final double STRICTNESS = 0.1;
 
     private final SolverMatrix rows;
     private final double eps;
-    private final boolean logistic;
 
     /** The sign and the cost of each row; cost 0 excludes a row. */
     private final boolean[] positive;
@@ -54,33 +44,19 @@ final class DualSolver {
     private final SplittableRandom random;
 
     /** The solution: {@code a(i)}, and {@code w} as weights of shared columns and a bias. */
-    final double[] dual;
+    private final double[] dual;
 
     private final double[] weights;
     private double bias;
 
-    /** Starts from the given values of the {@code dual} variables, and changes them in place. */
-    DualSolver(SolverMatrix rows, LibLinearProblem spec, boolean[] positive, double[] cost, double[] dual, long seed) {
+    DualSolver(SolverMatrix rows, double eps, boolean[] positive, double[] cost, long seed) {
         this.rows = rows;
-        this.eps = spec.eps();
-        this.logistic = !spec.svm();
+        this.eps = eps;
         this.positive = positive;
         this.cost = cost;
-        this.dual = dual;
+        this.dual = new double[cost.length];
         this.weights = new double[rows.shared];
         this.random = new SplittableRandom(seed);
-        for (int r = 0; r < dual.length; r++) {
-            if (cost[r] == 0) {
-                dual[r] = 0;
-            } else if (dual[r] != 0) {
-                change(r, dual[r]);
-            }
-        }
-    }
-
-    /** Solves the problem; false if it does not converge in {@value #MAX_PASSES} passes. */
-    boolean solve() {
-        return logistic ? logistic() : hinge();
     }
 
     /** Returns {@code w} by {@linkplain SolverMatrix#column column}. A group's weight is {@code a(i) y(i)} times its value. */
@@ -94,11 +70,6 @@ final class DualSolver {
         }
         all[rows.columns()] = bias;
         return all;
-    }
-
-    /** Returns {@code w · x(i)}. */
-    double margin(int row) {
-        return positive[row] ? agreement(row) : -agreement(row);
     }
 
     private void change(int row, double by) {
@@ -126,52 +97,9 @@ final class DualSolver {
         }
     }
 
-    private boolean hinge() {
-        int[] order = active();
-        int size = order.length;
-        double highest = Double.POSITIVE_INFINITY;
-        for (int pass = 0; pass < MAX_PASSES; pass++) {
-            double most = Double.NEGATIVE_INFINITY;
-            double least = Double.POSITIVE_INFINITY;
-            shuffle(order, size);
-            for (int s = 0; s < size; s++) {
-                int row = order[s];
-                double diagonal = 0.5 / cost[row];
-                double gradient = agreement(row) - 1 + dual[row] * diagonal;
-                double projected = gradient;
-                if (dual[row] == 0) {
-                    if (gradient > highest) {
-                        // Shrinking: a row far on the correct side of the margin stays at 0; skip it until the end.
-                        size--;
-                        order[s] = order[size];
-                        order[size] = row;
-                        s--;
-                        continue;
-                    }
-                    projected = Math.min(0, gradient);
-                }
-                most = Math.max(most, projected);
-                least = Math.min(least, projected);
-                if (Math.abs(projected) > MIN_GRADIENT) {
-                    double before = dual[row];
-                    dual[row] = Math.max(before - gradient / (rows.squares[row] + diagonal), 0);
-                    change(row, dual[row] - before);
-                }
-            }
-            if (!(most - least > eps)) {
-                if (size == order.length) {
-                    return true;
-                }
-                size = order.length;
-                highest = Double.POSITIVE_INFINITY;
-            } else {
-                highest = most > 0 ? most : Double.POSITIVE_INFINITY;
-            }
-        }
-        return false;
-    }
+    /** Solves the problem; false if it does not converge in {@value #MAX_PASSES} passes. */
+    boolean solve() {
 
-    private boolean logistic() {
         int[] order = active();
         int positives = 0;
         double[] part = new double[dual.length];

@@ -2,9 +2,11 @@ package org.parasift.train.internal.solver;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.train.internal.fit.MatrixExtractor;
 
 /**
@@ -90,28 +92,43 @@ public record FeatureMatrix(
         int[] sorted = frequency.clone();
         Arrays.sort(sorted);
         int tooRare = sorted[columns() - max - 1];
-        int[] used = IntStream.range(0, columns())
-                .filter(c -> frequency[c] > tooRare)
-                .toArray();
+        return withColumns(c -> frequency[c] > tooRare);
+    }
+
+    /** Returns a copy with some of the columns, in the order of their keys. */
+    public FeatureMatrix withColumns(IntPredicate isKept) {
+        int[] kept = IntStream.range(0, columns()).parallel().filter(isKept).toArray();
+        int[] order = KeyTable.order(Arrays.stream(kept).mapToLong(c -> keys[c]).toArray());
+        long[] ownKeys = new long[kept.length];
         int[] place = new int[columns()];
-        for (int c = 0; c < used.length; c++) {
-            place[used[c]] = c;
+        Arrays.fill(place, -1);
+        for (int c = 0; c < kept.length; c++) {
+            ownKeys[c] = keys[kept[order[c]]];
+            place[kept[order[c]]] = c;
         }
         int[] ownStart = new int[size() + 1];
-        int[] ownColumn = new int[Arrays.stream(used).map(c -> frequency[c]).sum()];
+        IntStream.range(0, size()).parallel().forEach(r -> ownStart[r + 1] = countKept(r, place));
+        Arrays.parallelPrefix(ownStart, Math::addExact);
+        int[] ownColumn = new int[ownStart[size()]];
         float[] ownValue = new float[ownColumn.length];
-        int entries = 0;
-        for (int r = 0; r < size(); r++) {
+        IntStream.range(0, size()).parallel().forEach(r -> {
+            int at = ownStart[r];
             for (int i = start[r]; i < start[r + 1]; i++) {
-                if (frequency[column[i]] > tooRare) {
-                    ownColumn[entries] = place[column[i]];
-                    ownValue[entries++] = value[i];
+                if (place[column[i]] >= 0) {
+                    ownColumn[at] = place[column[i]];
+                    ownValue[at++] = value[i];
                 }
             }
-            ownStart[r + 1] = entries;
-        }
-        long[] ownKeys = Arrays.stream(used).mapToLong(c -> keys[c]).toArray();
+        });
         return new FeatureMatrix(labels, label, group, ownStart, ownColumn, ownValue, ownKeys, weight);
+    }
+
+    private int countKept(int row, int[] place) {
+        int count = 0;
+        for (int i = start[row]; i < start[row + 1]; i++) {
+            count += place[column[i]] >= 0 ? 1 : 0;
+        }
+        return count;
     }
 
     /** Selects rows as if they had been extracted alone, with only their own labels and columns. */
@@ -160,6 +177,24 @@ public record FeatureMatrix(
     /** Returns the number of rows in which each column occurs. */
     public int[] frequency() {
         return histogram(column, columns());
+    }
+
+    /** Returns, for each column, the row with the fewest entries that has it, or -1. */
+    public int[] shortestRows() {
+        int[] shortest = new int[columns()];
+        Arrays.fill(shortest, -1);
+        int[] length = new int[columns()];
+        Arrays.fill(length, Integer.MAX_VALUE);
+        for (int r = 0; r < size(); r++) {
+            int own = start[r + 1] - start[r];
+            for (int i = start[r]; i < start[r + 1]; i++) {
+                if (own < length[column[i]]) {
+                    length[column[i]] = own;
+                    shortest[column[i]] = r;
+                }
+            }
+        }
+        return shortest;
     }
 
     /** Counts the rows of each label. */

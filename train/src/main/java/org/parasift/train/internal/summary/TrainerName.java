@@ -16,7 +16,7 @@ public final class TrainerName {
         String implementation = manifest.getOrDefault("provenance.trainer", "");
         String name = manifest.getOrDefault("trainer", "unknown");
         if (implementation.equals(SolverTrainer.class.getName())) {
-            return name + ": Parasift's own solver, run through Tribuo's Trainer interface";
+            return name + ": Parasift's own solver";
         }
         return name + (implementation.startsWith("org.tribuo.") ? ": Tribuo's trainer" : "");
     }

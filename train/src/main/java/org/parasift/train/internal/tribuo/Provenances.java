@@ -11,8 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tribuo.Model;
 import org.tribuo.Trainer;
+import org.tribuo.Tribuo;
 import org.tribuo.provenance.DatasetProvenance;
 import org.tribuo.provenance.ModelProvenance;
+import org.tribuo.provenance.TrainerProvenance;
 
 /** Converts the provenance that Tribuo records for a trained model to manifest entries. */
 public final class Provenances {
@@ -26,13 +28,24 @@ public final class Provenances {
     public static SortedMap<String, String> of(Model<?> model) {
         ModelProvenance provenance = model.getProvenance();
         DatasetProvenance dataset = provenance.getDatasetProvenance();
+        return of(
+                provenance.getClassName(),
+                provenance.getTrainerProvenance(),
+                dataset.getNumExamples(),
+                dataset.getNumFeatures(),
+                dataset.getNumOutputs());
+    }
+
+    /** Returns the entries of {@link #of(Model)} from their values. */
+    public static SortedMap<String, String> of(
+            String modelClass, TrainerProvenance trainer, int examples, int features, int outputs) {
         SortedMap<String, String> entries = new TreeMap<>();
-        entries.put("version.tribuo", provenance.getTribuoVersion());
-        entries.put("provenance.model", provenance.getClassName());
-        entries.put("provenance.dataset.examples", Integer.toString(dataset.getNumExamples()));
-        entries.put("provenance.dataset.features", Integer.toString(dataset.getNumFeatures()));
-        entries.put("provenance.dataset.outputs", Integer.toString(dataset.getNumOutputs()));
-        flatten("provenance.trainer", provenance.getTrainerProvenance(), entries);
+        entries.put("version.tribuo", Tribuo.VERSION);
+        entries.put("provenance.model", modelClass);
+        entries.put("provenance.dataset.examples", Integer.toString(examples));
+        entries.put("provenance.dataset.features", Integer.toString(features));
+        entries.put("provenance.dataset.outputs", Integer.toString(outputs));
+        flatten("provenance.trainer", trainer, entries);
         return entries;
     }
 

@@ -51,7 +51,12 @@ public record CleaningLabels(LabelNames names) {
 
     /** Returns whether the story's label allows the topic filter. */
     public boolean isAboutGeopolitics() {
-        return GEOPOLITICS.stream().anyMatch(story()::equalsIgnoreCase);
+        return namesStory(story());
+    }
+
+    /** Returns whether a label says that its rows are the story of articles. */
+    public static boolean namesStory(String label) {
+        return GEOPOLITICS.stream().anyMatch(label::equalsIgnoreCase);
     }
 
     public String story() {

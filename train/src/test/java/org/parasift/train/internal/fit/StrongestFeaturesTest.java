@@ -21,7 +21,6 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.solver.FeatureMatrix;
 
 class StrongestFeaturesTest {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
@@ -50,9 +49,8 @@ class StrongestFeaturesTest {
 
     /** Names the strongest features by reading all rows. */
     static Map<Long, String> names(Model model, List<Example> rows) {
-        FeatureMatrix counts =
-                MatrixExtractor.counts(rows, model.labels(), ModelImpl.of(model).recipe());
-        Set<Long> strongest = StrongestFeatures.keys(model, StrongestFeatures.nameable(rows, counts::keysOf));
+        Set<Long> strongest = StrongestFeatures.keys(model);
+
         return StrongestFeatures.names(ModelImpl.of(model).recipe(), strongest, rows);
     }
 

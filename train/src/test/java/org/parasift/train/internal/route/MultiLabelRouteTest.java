@@ -8,21 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.MultiLabelClassifier;
-import org.parasift.classify.internal.math.weights.Calibration;
-import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -31,17 +25,15 @@ import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.BinaryRelevance;
-import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.fit.FitterTest;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
-import org.parasift.train.internal.scratch.MultiLabelValidation;
 
 class MultiLabelRouteTest {
     private static final List<String> TOPICS = List.of("grain", "oil", "ship", "trade");
@@ -79,7 +71,7 @@ class MultiLabelRouteTest {
 
     @ParameterizedTest
     @CsvSource({"liblinear(loss=svm), 0.95", "liblinear(cost=30), 0.95", "logistic, 0.95", "naive-bayes, 0.7"})
-    void everyTrainerLearnsSeparableLabelsThroughTribuo(String trainer, double minimumF1) throws IOException {
+    void everyTrainerLearnsSeparableLabels(String trainer, double minimumF1) throws IOException {
         MultiLabelClassifier classifier = train(data(200, 1), trainer, "m.psm").classifier();
         MultiLabelScores scores = MultiLabelScores.of(classifier, data(100, 2));
         assertThat(scores.macroF1()).isGreaterThan(minimumF1);
@@ -115,55 +107,29 @@ class MultiLabelRouteTest {
                 .isEqualTo(Recipe.named("words").orElseThrow());
     }
 
-    @Test
-    void aNamedCandidateIsNeverDropped() throws IOException {
-        TrainingOptions options = TrainingOptions.builder()
-                .addRecipe(new NamedRecipe("words", Recipe.named("words").orElseThrow()))
-                .addRecipe(new NamedRecipe("blind", BLIND))
-                .build();
-        Outcome.MultiLabel result = new MultiLabelRoute(data(800, 1), options).train(Progress.NONE);
-        assertThat(result.tried()).extracting(Outcome.MultiLabel.Tried::folds).containsExactly(5, 5);
-    }
+    @ParameterizedTest
+    @CsvSource({"liblinear(loss=svm)", "logistic"})
+    void heldOutTextsAreScoredWithoutTheirFold(String trainer) throws IOException {
+        Random random = new Random(1);
+        StringBuilder table = new StringBuilder("label,text\n");
+        FitterTest.rows(400, 4).forEach(row -> table.append(TOPICS.get(random.nextInt(4)) + "," + row.text() + "\n"));
+        MultiLabelCorpus corpus = MultiLabelCorpus.read(Files.writeString(folder.resolve("random.csv"), table));
 
-    @Test
-    void aCandidateThatTrailsItsRivalIsDropped() throws IOException {
-        MultiLabelCorpus corpus = data(1500, 1);
-        Split split = Split.byText(corpus.texts(), 5, 1);
-        TrainerSpec trainer = TrainerSpec.parse("liblinear(loss=svm)");
-        Candidate words = Candidate.of(trainer, "words");
-        Candidate blind = new Candidate(trainer, BLIND, "blind");
-        MultiLabelValidation good = MultiLabelValidation.of(corpus, split, words, Optional.empty(), 1, fold -> {});
-        MultiLabelValidation bad = MultiLabelValidation.of(corpus, split, blind, Optional.empty(), 1, fold -> {});
-
-        MultiLabelValidation trailing = MultiLabelValidation.of(corpus, split, blind, Optional.of(good), 1, fold -> {});
-        assertThat(trailing.isDropped()).isTrue();
-        assertThat(trailing.folds()).isEqualTo(2);
-        MultiLabelValidation leading = MultiLabelValidation.of(corpus, split, words, Optional.of(bad), 1, fold -> {});
-        assertThat(leading.isDropped()).isFalse();
-        assertThat(leading.heldOut()).isEqualTo(good.heldOut());
+        assertThat(train(corpus, trainer, "m.psm").scores().microF1()).isLessThan(0.45);
     }
 
     @ParameterizedTest
-    @CsvSource({"words", "words+vectors", "texts"})
-    void heldOutTextsGetTheScoresOfTheStoredModel(String name) throws IOException {
-        MultiLabelCorpus corpus = data(60, 1);
-        Recipe recipe = Recipe.named(name).orElseThrow();
-        BinaryRelevance training = new BinaryRelevance(corpus, recipe);
-        BinaryRelevance.Fit fit = training.fit(text -> text < 40, TrainerSpec.parse("liblinear(loss=svm)"), 1);
-        MultiLabelModelImpl stored = new MultiLabelModelImpl(
-                recipe,
-                fit.idf(),
-                corpus.labels(),
-                SparseWeights.of(fit.keys(), fit.perLabel()),
-                new LabelRule(0, false),
-                Calibration.NONE,
-                Map.of(),
-                List.of());
+    @CsvSource({"liblinear(loss=svm)", "logistic"})
+    void aLabelThatTheOtherFoldsCannotTrainHasAnInfiniteScore(String trainer) throws IOException {
+        Path file = Files.writeString(folder.resolve("few.csv"), "label,text\na;b;c,wheat\na,oil\na;c,ship\na,sea\n");
 
-        IntFunction<double[]> scorer = training.scorer(fit);
-        for (int text = 40; text < corpus.size(); text++) {
-            assertThat(scorer.apply(text)).containsExactly(stored.scores(corpus.text(text)));
-        }
+        float[][] scores = new BinaryRelevance(MultiLabelCorpus.read(file), Recipe.parse("words"))
+                .crossValidate(new int[] {0, 0, 1, 1}, 2, TrainerSpec.parse(trainer), 1, _ -> {})
+                .heldOut();
+
+        assertThat(scores[0]).startsWith(Float.POSITIVE_INFINITY, Float.NEGATIVE_INFINITY);
+        assertThat(scores[0][2]).isFinite();
+        assertThat(scores[2][1]).isFinite();
     }
 
     @Test

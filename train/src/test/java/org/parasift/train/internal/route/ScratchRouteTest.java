@@ -29,6 +29,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.eval.ScoresJson;
+import org.parasift.train.internal.fit.FitterTest;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -52,14 +53,38 @@ class ScratchRouteTest {
         Map<String, Double> steps = new LinkedHashMap<>();
         Runs.train(
                 Runs.read(SEEDS.resolveSibling("docs/examples/sections.csv")),
-                TrainingOptions.builder(),
-                (what, done, of) -> steps.put(what, (double) done / of));
+                TrainingOptions.builder().addTrainer(TrainerSpec.USUAL).addTrainer(TrainerSpec.parse("naive-bayes")),
+                (what, done, of) -> steps.putIfAbsent(what, (double) done / of));
 
         assertThat(steps.keySet())
                 .anyMatch(step -> step.startsWith("trying 2 "))
                 .last()
-                .isEqualTo("writing");
+                .isEqualTo("completing the model");
         assertThat(List.copyOf(steps.values())).isSorted();
+    }
+
+    @Test
+    void manyLabelsReportSteadyProgress() throws IOException {
+        StringBuilder table = new StringBuilder("label,text\n");
+        FitterTest.rows(2000, 100).forEach(row -> table.append(row.label() + "," + row.text() + "\n"));
+        List<Double> fractions = new ArrayList<>();
+
+        Runs.train(
+                Runs.read(Files.writeString(folder.resolve("rows.csv"), table)),
+                TrainingOptions.builder(),
+                new Progress() {
+                    @Override
+                    public void step(String what, int done, int of) {
+                        advance(what, done, of);
+                    }
+
+                    @Override
+                    public void advance(String what, int done, int of) {
+                        fractions.add((double) done / of);
+                    }
+                });
+
+        assertThat(fractions).isSorted().anyMatch(fraction -> fraction > 0 && fraction < 0.9);
     }
 
     @Test
@@ -73,7 +98,7 @@ class ScratchRouteTest {
         assertThat(result.evaluation().scores().accuracy()).isGreaterThan(0.75);
         assertThat(result.warnings()).hasSize(2).first().asString().startsWith("a model from scratch can remove");
         assertThat(result.warnings().get(1)).startsWith("99 paragraphs are too few");
-        assertThat(steps).startsWith("fold 1 of 4").endsWith("writing");
+        assertThat(steps).startsWith("cross-validating", "fold 1 of 4").endsWith("completing the model");
         JsonNode metrics = new ObjectMapper().readTree(files.metrics().toFile());
         assertThat(metrics.get("scored").asInt()).isEqualTo(99);
         assertThat(metrics.get("baselines")

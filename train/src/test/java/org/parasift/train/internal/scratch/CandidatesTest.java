@@ -6,17 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.Runs;
-import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.CalibrationMethod;
 import org.parasift.train.internal.options.NamedRecipe;
@@ -31,48 +33,58 @@ class CandidatesTest {
     @TempDir
     private Path folder = Path.of("");
 
-    @ParameterizedTest
-    @CsvSource(textBlock = """
-            # scored, of all, wins, losses, dropped
-            800,  2000, 10, 30, true
-            800,  2000, 20, 20, false
-            1600, 2000, 20, 20, true
-            1600, 2000, 30, 20, false
-            400,  1000, 0,  50, false
-            """)
-    void aCandidateIsDroppedOnceAClearLeadIsUnlikely(int scored, int all, int wins, int losses, boolean dropped) {
-        List<Prediction> first =
-                IntStream.range(0, all).mapToObj(i -> prediction(i >= wins)).toList();
-        List<Prediction> other = IntStream.range(0, scored)
-                .mapToObj(i -> prediction(i < scored - losses))
-                .toList();
-
-        assertThat(Candidates.hasLost(other, first)).isEqualTo(dropped);
-    }
-
-    private static Prediction prediction(boolean isRight) {
-        return new Prediction(Example.ofText("1", "text", "a", ""), isRight ? "a" : "b", List.of(0.5, 0.5));
-    }
-
     @Test
-    void theScoresOfADroppedCandidateSayWhichFoldsTheyCover() throws IOException {
-        // Every candidate gets every row right, so none can overtake the first.
-        SplittableRandom random = new SplittableRandom(1);
-        StringBuilder table = new StringBuilder("label,text\n");
-        for (int row = 0; row < 700; row++) {
-            String label = row % 2 == 0 ? "sports" : "finance";
-            table.append(label + "," + label + " w" + random.nextInt(500) + " w" + row + "\n");
+    void singleTextsWithoutOptionsHaveOneCandidate() throws IOException {
+        Outcome.FromScratch result = train(SEEDS.resolveSibling("docs/examples/sections.csv"));
+
+        assertThat(result.choice().tried()).hasSize(1);
+        assertThat(result.metrics().at("/choice/0/recipe").asText()).isEqualTo("texts+vectors");
+        assertThat(result.metrics().at("/choice/0/folds").asInt()).isEqualTo(5);
+        assertThat(result.warnings()).noneMatch(warning -> warning.contains("chosen among"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "logistic"})
+    void aColumnOfIdsOnlyGroupsTheFolds(String trainer) throws IOException {
+        List<String> lines = Files.readAllLines(SEEDS.resolveSibling("docs/examples/sections.csv"));
+        List<String> rows = new ArrayList<>(lines.subList(1, lines.size()));
+        Collections.shuffle(rows, new Random(1));
+        StringBuilder table = new StringBuilder("article_id," + lines.getFirst() + "\n");
+        for (int row = 0; row < rows.size(); row++) {
+            table.append("a" + row / 3 + "," + rows.get(row) + "\n");
         }
-        Path file = Files.writeString(folder.resolve("table.csv"), table);
+        TrainingOptions.Builder options = TrainingOptions.builder();
+        if (!trainer.isEmpty()) {
+            options.addTrainer(TrainerSpec.parse(trainer));
+        }
 
-        Outcome.FromScratch result =
-                (Outcome.FromScratch) Runs.train(Runs.read(file), TrainingOptions.builder(), Progress.NONE);
+        Outcome.SingleLabel result =
+                Runs.train(Runs.read(Files.writeString(folder.resolve("ids.csv"), table)), options, Progress.NONE);
 
-        Choice choice = result.choice().orElseThrow();
-        assertThat(choice.tried()).extracting(Choice.Tried::folds).containsExactly(5, 4, 4);
-        assertThat(choice.lines().get(1)).endsWith("(dropped after 4 folds)");
-        assertThat(result.metrics().at("/choice/1/folds").asInt()).isEqualTo(4);
-        assertThat(result.predictions()).hasSize(700);
+        assertThat(result.split().groups()).isEqualTo(10);
+        assertThat(ModelImpl.of(result.model()).recipe().readsLayout()).isFalse();
+        assertThat(result.evaluation().scores().accuracy()).isGreaterThan(trainer.isEmpty() ? 0.9 : 0.3);
+    }
+
+    /** Only the position says which paragraph is spam, and nothing says that the others are the story of an article. */
+    @Test
+    void theLayoutIsUsedWhereItWinsButDoesNotMakeACleaner() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        StringBuilder table = new StringBuilder("article,label,text\n");
+        for (int row = 0; row < 200; row++) {
+            table.append(row / 4 + "," + (row % 4 == 0 ? "spam" : "ham") + ",");
+            table.append("w" + random.nextInt(50) + " w" + random.nextInt(50) + " w" + row + "\n");
+        }
+
+        Outcome.FromScratch result = train(Files.writeString(folder.resolve("layout.csv"), table));
+
+        assertThat(result.choice().best().name()).isEqualTo("articles+vectors");
+        assertThat(result.evaluation().scores().accuracy()).isEqualTo(1);
+        assertThat(DropLabelRequirement.isIn(result.model().manifest())).isTrue();
+    }
+
+    private static Outcome.FromScratch train(Path file) throws IOException {
+        return (Outcome.FromScratch) Runs.train(Runs.read(file), TrainingOptions.builder(), Progress.NONE);
     }
 
     @Test
@@ -85,7 +97,7 @@ class CandidatesTest {
                 .addRecipe(new NamedRecipe("usual", Recipe.articles()));
         TrainerSpec.parseAll("logistic(epochs=1|5)").forEach(options::addTrainer);
         Outcome.FromScratch result = (Outcome.FromScratch) Runs.train(Runs.read(SEEDS), options, Progress.NONE);
-        Choice choice = result.choice().orElseThrow();
+        Choice choice = result.choice();
         assertThat(choice.tried())
                 .extracting(Choice.Tried::candidate)
                 .hasSize(4)

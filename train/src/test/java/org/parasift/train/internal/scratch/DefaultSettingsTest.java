@@ -8,9 +8,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -36,11 +39,31 @@ class DefaultSettingsTest {
                 "t", "t", true, examples.stream().map(Example::article).toList(), examples, new TreeMap<>(), 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # labels, rows, characters, cost, length of the vectors
+            2,        30,     2000,     0.3,  1.0
+            3,        1000,   100000,   0.45, 0.8
+            4,        28000,  7000000,  0.6,  0.4
+            2000,     10000,  1000000,  2.0,  0.6
+            2,        500,    1000000,  2.0,  0.6
+            """)
+    void theSettingsFollowTheData(int labels, int rows, long chars, double cost, double length) {
+        assertThat(DefaultSettings.trainer(labels, rows, chars).cost()).isEqualTo(cost);
+        assertThat(DefaultSettings.vectorLength(chars)).isEqualTo(length);
+    }
+
     @Test
-    void largeDataGetsTheFastDefaultWithoutAComparison() {
-        assertThat(DefaultSettings.candidates(texts(5_001), Optional.empty())).hasSize(3);
-        assertThat(DefaultSettings.candidates(texts(20_001), Optional.empty()))
-                .containsExactly(Candidate.of(TrainerSpec.USUAL, "texts"));
+    void muchTextGetsVectorsOnlyOnRequest() {
+        String text = "word ".repeat(1_100_000);
+        List<Example> rows = List.of(Example.ofText("1", text, "a", ""), Example.ofText("2", text, "b", ""));
+        Corpus corpus =
+                new Corpus("t", "t", true, rows.stream().map(Example::article).toList(), rows, new TreeMap<>(), 0);
+
+        assertThat(DefaultSettings.forTexts(corpus, Optional.empty()).name()).isEqualTo("texts");
+        assertThat(DefaultSettings.forTexts(corpus, Optional.of(VectorTable.builtIn()))
+                        .name())
+                .isEqualTo("texts+vectors");
     }
 
     @Test
@@ -49,10 +72,12 @@ class DefaultSettingsTest {
         List<Candidate> candidates = List.of(
                 new Candidate(TrainerSpec.USUAL, blind, "blind"),
                 Candidate.of(TrainerSpec.parse("liblinear(cost=30)"), "words"));
-        assertThat(best(new Candidates(candidates, true), 40)).isEqualTo("words");
+        assertThat(best(new Candidates(candidates.subList(0, 1), candidates.subList(1, 2)), 40))
+                .isEqualTo("words");
         // A lead of at most two rows is within the noise.
-        assertThat(best(new Candidates(candidates, false), 5)).isEqualTo("words");
-        assertThat(best(new Candidates(candidates, true), 5)).isEqualTo("blind");
+        assertThat(best(new Candidates(candidates, List.of()), 5)).isEqualTo("words");
+        assertThat(best(new Candidates(candidates.subList(0, 1), candidates.subList(1, 2)), 5))
+                .isEqualTo("blind");
     }
 
     private static String best(Candidates candidates, int rows) {

@@ -29,23 +29,25 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.fit.FitterTest;
 import org.parasift.train.internal.fit.MatrixExtractor;
 
-/** Our solver of LibLinear's problems against LibLinear's own. */
+/** Our solver of LibLinear's logistic regression, and on real texts also of its SVM, against LibLinear's own. */
 class OneVsRestTest {
     private static final Weighting LENGTH_ONE = Weighting.SUBLINEAR_L2;
 
     @ParameterizedTest
     @CsvSource({
-        "svm,2,1,no", "svm,5,1,no", "svm,2,30,no", "svm,5,0.1,yes", "svm,2,1,yes",
-        "logistic,2,1,no", "logistic,5,1,no", "logistic,2,30,no", "logistic,5,0.1,yes", "logistic,2,1,yes",
+        "2,1,no",
+        "5,1,no",
+        "2,30,no",
+        "5,0.1,yes",
+        "2,1,yes",
     })
     @Tag("slow")
     @Tag("ci")
-    void bothFindTheOneAnswer(String loss, int labels, double cost, String balanced) {
+    void bothFindTheOneAnswer(int labels, double cost, String balanced) {
         for (Weighting weighting : List.of(Weighting.BINARY, LENGTH_ONE)) {
             FeatureMatrix rows = rows(FitterTest.rows(150, labels), weighting);
-            LibLinearProblem exact = spec(loss, cost, 1e-8, balanced);
-            double[] ours =
-                    weights(new OneVsRest(rows, exact, 3).solve().orElseThrow().fit());
+            LibLinearProblem exact = spec(cost, 1e-8, balanced);
+            double[] ours = weights(solve(rows, exact));
             double[] theirs = weights(LibLinearTrainer.train(exact, rows, 3));
             double largest = 0;
             for (double weight : theirs) {
@@ -58,43 +60,20 @@ class OneVsRestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"svm,2", "svm,5", "logistic,2", "logistic,5"})
-    void theUsualToleranceComesAsNearAsLibLinears(String loss, int labels) {
+    @ValueSource(ints = {2, 5})
+    void theUsualToleranceComesAsNearAsLibLinears(int labels) {
         FeatureMatrix rows = rows(FitterTest.rows(300, labels), LENGTH_ONE);
-        LibLinearProblem usual = spec(loss, 1, 0.01, "no");
-        double[] answer = weights(LibLinearTrainer.train(spec(loss, 1, 1e-8, "no"), rows, 3));
-        double ours = distance(
-                weights(new OneVsRest(rows, usual, 3).solve().orElseThrow().fit()), answer);
+        LibLinearProblem usual = spec(1, 0.01, "no");
+        double[] answer = weights(LibLinearTrainer.train(spec(1, 1e-8, "no"), rows, 3));
+        double ours = distance(weights(solve(rows, usual)), answer);
         double theirs = distance(weights(LibLinearTrainer.train(usual, rows, 3)), answer);
         assertThat(ours).isLessThan(Math.max(2 * theirs, 0.01));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"svm", "logistic"})
-    void rowsLeftOutAreAsIfTheyWereNotThere(String loss) {
-        FeatureMatrix rows = rows(FitterTest.rows(120, 3), LENGTH_ONE);
-        LibLinearProblem exact = spec(loss, 1, 1e-8, "no");
-        boolean[] left = new boolean[rows.size()];
-        for (int r = 0; r < left.length; r += 3) {
-            left[r] = true;
-        }
-        int[] kept = IntStream.range(0, left.length).filter(r -> !left[r]).toArray();
-        OneVsRest.Solved all = new OneVsRest(rows, exact, 3).solve().orElseThrow();
-        OneVsRest.Solved warm = all.without(row -> left[row]).orElseThrow();
-        OneVsRest.Solved cold =
-                new OneVsRest(rows.subset(kept), exact, 3).solve().orElseThrow();
-        assertThat(distance(weights(warm.fit()), weights(cold.fit()))).isLessThan(1e-5);
-        LinearFit part = warm.fit();
-        for (int r = 0; r < rows.size(); r++) {
-            assertThat(warm.scores(r)).containsExactly(part.scores(rows, r), within(1e-9));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"svm", "logistic"})
-    void aRowThatWeighsTwiceIsAsIfItStoodTwice(String loss) {
+    @Test
+    void aRowThatWeighsTwiceIsAsIfItStoodTwice() {
         FeatureMatrix rows = rows(FitterTest.rows(90, 2), LENGTH_ONE);
-        LibLinearProblem exact = spec(loss, 1, 1e-8, "no");
+        LibLinearProblem exact = spec(1, 1e-8, "no");
         float[] weight = new float[rows.size()];
         List<Integer> often = new ArrayList<>();
         for (int r = 0; r < weight.length; r++) {
@@ -104,14 +83,9 @@ class OneVsRestTest {
             }
         }
         FeatureMatrix repeated = rows.subset(often.stream().mapToInt(r -> r).toArray());
-        double[] weighed = weights(new OneVsRest(rows.weighing(weight), exact, 3)
-                .solve()
-                .orElseThrow()
-                .fit());
-        double[] twice =
-                weights(new OneVsRest(repeated, exact, 3).solve().orElseThrow().fit());
-        double[] once =
-                weights(new OneVsRest(rows, exact, 3).solve().orElseThrow().fit());
+        double[] weighed = weights(solve(rows.weighing(weight), exact));
+        double[] twice = weights(solve(repeated, exact));
+        double[] once = weights(solve(rows, exact));
         assertThat(distance(weighed, twice)).isLessThan(1e-5);
         assertThat(distance(weighed, once)).isGreaterThan(1e-2);
     }
@@ -127,8 +101,8 @@ class OneVsRestTest {
                     Article.of("t" + i, List.of(text)), 0, "label" + random.nextInt(2), "", Sure.YES, "", i + 2));
         }
         FeatureMatrix rows = rows(few, Weighting.BINARY);
-        LibLinearProblem hard = spec("svm", 1e7, 1e-9, "no");
-        assertThat(new OneVsRest(rows, hard, 1).solve()).isEqualTo(Optional.empty());
+        LibLinearProblem hard = spec(1e7, 1e-9, "no");
+        assertThat(OneVsRest.solve(rows, new SolverMatrix(rows), hard, 1)).isEqualTo(Optional.empty());
         assertThat(weights(LibLinearSolver.solve(hard, rows, 1))).hasSize(2 * rows.columns());
         float[] weights = new float[rows.size()];
         Arrays.fill(weights, 2);
@@ -179,11 +153,11 @@ class OneVsRestTest {
         FeatureMatrix all = rows(corpus.counted(), LENGTH_ONE);
         FeatureMatrix rows = all.subset(
                 IntStream.range(0, all.size()).filter(r -> r % oneIn == 0).toArray());
-        LinearFit ours = new OneVsRest(rows, spec(loss, 1, 0.01, "no"), 3)
-                .solve()
-                .orElseThrow()
-                .fit();
-        LinearFit theirs = LibLinearTrainer.train(spec(loss, 1, theirEps, "no"), rows, 3);
+        boolean svm = loss.equals("svm");
+        LibLinearProblem usual = new LibLinearProblem(svm, 1, 0.01, false);
+        LinearFit ours = svm ? margins(rows, usual) : solve(rows, usual);
+        LinearFit theirs = LibLinearTrainer.train(new LibLinearProblem(svm, 1, theirEps, false), rows, 3);
+
         int held = 0;
         int same = 0;
         for (int r = 0; r < all.size(); r++) {
@@ -213,8 +187,19 @@ class OneVsRestTest {
         return Math.sqrt(squares / length);
     }
 
-    private static LibLinearProblem spec(String loss, double cost, double eps, String balanced) {
-        return new LibLinearProblem(loss.equals("svm"), cost, eps, balanced.equals("yes"));
+    private static LinearFit solve(FeatureMatrix rows, LibLinearProblem spec) {
+        return OneVsRest.solve(rows, new SolverMatrix(rows), spec, 3).orElseThrow();
+    }
+
+    private static LinearFit margins(FeatureMatrix rows, LibLinearProblem spec) {
+        SvmProblem problem = SvmProblem.ofLabels(spec, rows, new int[rows.size()], 0, 3);
+        float[][] weights = new float[problem.outputs()][];
+        problem.solve(false, (_, output, own) -> weights[output] = own, _ -> {});
+        return new MarginScaling(1, 0, new double[rows.labels().size()]).applyTo(weights);
+    }
+
+    private static LibLinearProblem spec(double cost, double eps, String balanced) {
+        return new LibLinearProblem(false, cost, eps, balanced.equals("yes"));
     }
 
     private static FeatureMatrix rows(List<Example> examples, Weighting weighting) {

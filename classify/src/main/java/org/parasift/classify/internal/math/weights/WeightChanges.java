@@ -41,9 +41,6 @@ public final class WeightChanges {
      * {@value Quantization#COMPACT_BITS}-bit keys and 8-bit weights.
      */
     public static LinearWeights compact(LinearWeights weights, int maxRows) {
-        int columns = weights.outputs();
-        Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales(weights));
-        long mask = KeyTable.high(Quantization.COMPACT_BITS);
         double[] spreads = new double[weights.rows()];
         Arrays.setAll(spreads, row -> spread(weights, row));
         double least = maxRows <= 0 || maxRows >= spreads.length
@@ -56,34 +53,54 @@ public final class WeightChanges {
                 .limit(maxRows)
                 .sorted()
                 .toList();
-        long[] newKeys = new long[kept.size()];
-        float[] newWeights = new float[newKeys.length * columns];
-        int rows = 0;
-        for (int row : kept) {
-            long key = weights.key(row) & mask;
-            if (rows == 0 || newKeys[rows - 1] != key) {
-                for (int c = 0; c < columns; c++) {
-                    newWeights[rows * columns + c] = quantization.rounded(weights.weight(row, c), c);
-                }
-                newKeys[rows++] = key;
-            }
-        }
-        return LinearWeights.of(
+        return quantized(
                 weights.biases(),
-                Arrays.copyOf(newKeys, rows),
-                Arrays.copyOf(newWeights, rows * columns),
-                quantization);
+                kept.stream().mapToLong(weights::key).toArray(),
+                (row, column) -> weights.weight(kept.get(row), column),
+                scales(weights.rows(), weights.outputs(), weights::weight));
+    }
+
+    /** Gives weights by row and column, from several threads. */
+    @FunctionalInterface
+    public interface Table {
+        float weight(int row, int column);
+    }
+
+    /**
+     * Quantizes to {@value Quantization#COMPACT_BITS}-bit keys and 8-bit weights.
+     *
+     * @param keys the key of each row, in ascending unsigned order; of those that become equal, the first stays
+     */
+    public static LinearWeights quantized(double[] bias, long[] keys, Table weights) {
+        return quantized(bias, keys, weights, scales(keys.length, bias.length, weights));
+    }
+
+    private static LinearWeights quantized(double[] bias, long[] keys, Table weights, List<Float> scales) {
+        Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales);
+        long mask = KeyTable.high(Quantization.COMPACT_BITS);
+        int[] rows = IntStream.range(0, keys.length)
+                .filter(row -> row == 0 || (keys[row] & mask) != (keys[row - 1] & mask))
+                .toArray();
+        byte[] levels = new byte[Math.multiplyExact(rows.length, bias.length)];
+        IntStream.range(0, rows.length).parallel().forEach(i -> {
+            for (int c = 0; c < bias.length; c++) {
+                levels[i * bias.length + c] = (byte) quantization.toByte(weights.weight(rows[i], c), c);
+            }
+        });
+        long[] shortKeys =
+                Arrays.stream(rows).mapToLong(row -> keys[row] & mask).toArray();
+        return LinearWeights.quantized(bias, shortKeys, levels, quantization);
     }
 
     /** Returns the step size that fits each column's largest weight into 8 bits. */
-    private static List<Float> scales(LinearWeights weights) {
+    private static List<Float> scales(int rows, int columns, Table weights) {
         List<Float> scales = new ArrayList<>();
-        for (int c = 0; c < weights.outputs(); c++) {
-            float scale = 0;
-            for (int row = 0; row < weights.rows(); row++) {
-                scale = Math.max(scale, Math.abs(weights.weight(row, c)) / 127);
+        for (int c = 0; c < columns; c++) {
+            float largest = 0;
+            for (int row = 0; row < rows; row++) {
+                largest = Math.max(largest, Math.abs(weights.weight(row, c)));
             }
-            scales.add(scale);
+            scales.add(largest / Byte.MAX_VALUE);
         }
         return scales;
     }
