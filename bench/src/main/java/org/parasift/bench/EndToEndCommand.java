@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.process.EndToEnd;
 import org.parasift.bench.report.Report;
@@ -105,8 +106,8 @@ final class EndToEndCommand extends BaseCommand {
         @Option(
                 names = "--trainer",
                 paramLabel = "TRAINER",
-                description = "Trainer for parasift train. Default: ${DEFAULT-VALUE}.")
-        private String trainer = "logistic";
+                description = "Trainer for parasift train, with the recipe texts. Default: the default options.")
+        private @Nullable String trainer;
 
         @Option(
                 names = "--fasttext",
@@ -139,10 +140,18 @@ final class EndToEndCommand extends BaseCommand {
                 Reports.root(),
                 "launcher defaults; PARASIFT_JAVA_OPTS=" + System.getenv().getOrDefault("PARASIFT_JAVA_OPTS", ""),
                 "interleaved processes; runs per system: " + workload.trainings + " training, " + workload.runs
-                        + " prediction; trainer " + training.trainer,
+                        + " prediction; "
+                        + (training.trainer == null
+                                ? "parasift train with its default options"
+                                : "trainer " + training.trainer),
                 input);
         EndToEnd all = EndToEnd.here(
-                train, texts, workload.megabytes * 1_000_000L, workload.runs, Reports.root(), training.trainer);
+                train,
+                texts,
+                workload.megabytes * 1_000_000L,
+                workload.runs,
+                Reports.root(),
+                Optional.ofNullable(training.trainer));
         Report report = (training.fastText == null ? all : all.andFastText(training.fastText))
                 .only(systems)
                 .run(checkLoad(info), workload.trainings, this::say);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.bench.process.Competitor;
@@ -50,7 +51,7 @@ public sealed interface TunedCompetitor {
         @Override
         public List<Result> run(TextDataset texts, Path folder, Consumer<String> say) throws IOException {
             say.accept(texts.name() + ": parasift train --trainer " + grid);
-            Competitor program = Competitor.parasift(launcher, grid, 1);
+            Competitor program = Competitor.parasift(launcher, Optional.of(grid), 1);
             Inputs inputs = new Inputs(folder, texts.trainFile(), texts.trainFile(), folder);
             ProcessRun run = ProcessRun.of(program.train().apply(inputs), folder.resolve("printed"));
             Path file = program.model(inputs);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.parasift.bench.text.LabelledText;
@@ -105,22 +106,27 @@ public record Competitor(
         return right;
     }
 
-    /** Runs {@code parasift train} and {@code classify} through the launcher, including JVM start-up. */
-    public static Competitor parasift(Path launcher, String trainer, int threads) {
+    /**
+     * Runs {@code parasift train} and {@code predict} through the launcher, including JVM start-up.
+     *
+     * @param trainer a trainer for the recipe {@code texts}, or empty for the default options
+     */
+    public static Competitor parasift(Path launcher, Optional<String> trainer, int threads) {
+        List<String> method = trainer.map(name -> List.of("--recipe", "texts", "--trainer", name))
+                .orElse(List.of());
+
         String program = launcher.toString();
         String model = "parasift.psm";
         return new Competitor(
                 threads == 1 ? "parasift" : "parasift" + threads,
-                threads == 1 ? "parasift classify" : "parasift classify --threads " + threads,
+                threads == 1 ? "parasift predict" : "parasift predict --threads " + threads,
                 "parasift train, including cross-validation",
                 true,
                 threads == 1,
                 model,
+                in -> command(List.of(program, "train", in.csv.toString(), "-o", in.file(model)), method),
                 in -> command(
-                        List.of(program, "train", in.csv.toString(), "--recipe", "texts", "--trainer", trainer),
-                        List.of("-o", in.file(model))),
-                in -> command(
-                        List.of(program, "classify", "-m", in.file(model), "--from", "lines", "--to", "labels"),
+                        List.of(program, "predict", "-m", in.file(model), "--from", "lines", "--to", "labels"),
                         List.of("--threads", String.valueOf(threads), in.texts.toString())));
     }
 
@@ -203,12 +209,12 @@ public record Competitor(
     }
 
     /** Returns the systems that are installed. */
-    static List<Competitor> all(Path root, String trainer) {
+    static List<Competitor> all(Path root, Optional<String> trainer) {
         Path launcher = root.resolve("parasift").toAbsolutePath();
         List<Competitor> all = new ArrayList<>(List.of(parasift(launcher, trainer, 1), parasift(launcher, trainer, 2)));
         if (Programs.isInstalled("fasttext")) {
             all.add(fastText(FASTTEXT_SETTINGS));
-            all.add(fastText("fasttext-default", ", unigrams only", List.of("-thread", CORES)));
+            all.add(fastText("fasttext-default", ", default options", List.of("-thread", CORES)));
             all.add(fastText("fasttext-small", ", small model", command(FASTTEXT_SETTINGS, FASTTEXT_SMALL)));
             all.add(quantizedFastText());
         }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,13 +31,19 @@ import org.parasift.io.internal.numerals.NumberFormats;
  */
 public record EndToEnd(
         List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, List<Competitor> competitors) {
+    private static final String ACCURACY = "right";
     private static final String TRAIN = "How fast is training, from labelled file to model file?";
     private static final String PREDICT = "How fast is prediction, from text file to labels?";
     private static final String EVALUATE = "How fast is evaluation compared with prediction?";
 
     /** Selects Parasift and the baselines that are installed. */
     public static EndToEnd here(
-            List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, Path root, String trainer) {
+            List<LabelledText> train,
+            List<LabelledText> test,
+            long bytes,
+            int pairs,
+            Path root,
+            Optional<String> trainer) {
         return new EndToEnd(oneLine(train), oneLine(test), bytes, pairs, Competitor.all(root, trainer));
     }
 
@@ -80,7 +87,6 @@ public record EndToEnd(
         List<String> expected = writeTexts(inputs.texts());
         long trainBytes = LabelledText.utf8Bytes(train);
         ProcessTimer timer = new ProcessTimer(folder.resolve("printed"), say);
-        List<Measurement> all = new ArrayList<>();
 
         List<Competitor> trainers =
                 competitors.stream().filter(Competitor::trains).toList();
@@ -92,8 +98,8 @@ public record EndToEnd(
                         it.train().apply(inputs),
                         printed -> Map.of("model MB", ProcessTimer.megabytes(Files.size(it.model(inputs))))))
                 .toList();
-        all.addAll(timer.measure(
-                new Workload("EndToEnd train", TRAIN, trainBytes, "texts", train.size()), training, trainings));
+        List<Measurement> trained = timer.measure(
+                new Workload("EndToEnd train", TRAIN, trainBytes, "texts", train.size()), training, trainings);
 
         List<Task> predicting = competitors.stream()
                 .map(it -> new Task(
@@ -102,12 +108,15 @@ public record EndToEnd(
                         it.ours(),
                         it.predict().apply(inputs),
                         printed -> Map.of(
-                                "right",
+                                ACCURACY,
                                 NumberFormats.fixed((double) it.right(printed, expected) / expected.size(), 4))))
                 .toList();
         long textBytes = Files.size(inputs.texts());
-        all.addAll(timer.measure(
-                new Workload("EndToEnd predict", PREDICT, textBytes, "texts", expected.size()), predicting, pairs));
+        List<Measurement> predicted = timer.measure(
+                new Workload("EndToEnd predict", PREDICT, textBytes, "texts", expected.size()), predicting, pairs);
+        List<Measurement> all = new ArrayList<>();
+        trained.forEach(system -> all.add(withAccuracy(system, predicted)));
+        all.addAll(predicted);
 
         List<Task> evaluating = trainers.stream()
                 .filter(Competitor::ours)
@@ -117,6 +126,16 @@ public record EndToEnd(
         all.addAll(timer.measure(
                 new Workload("EndToEnd evaluate", EVALUATE, trainBytes, "texts", train.size()), evaluating, pairs));
         return new Report(info, all, timer.raw());
+    }
+
+    /** Adds the accuracy of a system's model to its training time. */
+    private static Measurement withAccuracy(Measurement training, List<Measurement> predictions) {
+        return predictions.stream()
+                .filter(prediction -> prediction.name().equals(training.name()))
+                .flatMap(prediction -> Stream.ofNullable(prediction.more().get(ACCURACY)))
+                .map(accuracy -> training.with(ACCURACY, accuracy))
+                .findFirst()
+                .orElse(training);
     }
 
     /** Repeats the texts until the file is large enough, and returns their labels. */

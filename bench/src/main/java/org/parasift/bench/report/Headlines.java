@@ -164,11 +164,9 @@ final class Headlines {
                         figure.apply(rivals.baseline()),
                         withUnreliability(
                                 report,
-                                "Only Parasift cross-validates. It is given its recipe and trainer, so it compares no"
-                                        + " candidates.",
-                                "The baseline is not tuned for accuracy."),
+                                "Only Parasift cross-validates.", "Both have their default options."),
                         "./parasift bench endtoend --data DIR/agnews-train.csv --test DIR/agnews-test.csv --trainings 3"
-                                + " --runs 3 --mb 10 --systems parasift,fasttext,fasttext-default,fasttext-small",
+                                + " --runs 3 --mb 70 --systems parasift,parasift2,fasttext-default",
                         AG_NEWS));
     }
 

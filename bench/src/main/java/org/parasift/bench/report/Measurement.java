@@ -45,6 +45,27 @@ public record Measurement(
         more = Collections.unmodifiableMap(new TreeMap<>(more));
     }
 
+    /** Returns a copy with one more column. */
+    public Measurement with(String column, String cell) {
+        Map<String, String> cells = new TreeMap<>(more);
+        cells.put(column, cell);
+        return new Measurement(
+                group,
+                question,
+                name,
+                label,
+                ours,
+                unit,
+                value,
+                low,
+                high,
+                items,
+                itemsPerSecond,
+                bytesPerOp,
+                bytesPerItem,
+                cells);
+    }
+
     /** Returns the identifier that matches measurements across reports. */
     public String key() {
         return group + "." + name;

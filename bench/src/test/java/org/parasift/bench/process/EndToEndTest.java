@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,12 +28,12 @@ class EndToEndTest {
             new LabelledText("sport", "A match"),
             new LabelledText("sport", "?!"));
 
-    /** Trains by copying, labels every text as sport, as {@code parasift classify --to labels} would print it. */
+    /** Trains by copying, labels every text as sport, as {@code parasift predict --to labels} would print it. */
     private static final String PROGRAM = """
             #!/bin/sh
             case $1 in
-            train) cp "$2" "$8" ;;
-            classify)
+            train) cp "$2" "$4" ;;
+            classify | predict)
                 [ "$2" = -m ] || exec cat "$2"
                 shift 9
                 while IFS= read -r line; do echo sport; done <"$1" ;;
@@ -56,12 +57,14 @@ class EndToEndTest {
         assertThat(predict.low()).isLessThanOrEqualTo(predict.value());
         assertThat(predict.more()).containsEntry("right", "0.5000");
         assertThat(report.raw()).hasSize(2 + 3 * 3);
-        assertThat(report.measurements().get(0).more()).containsKeys("model MB", "peak MB", "seconds");
+        assertThat(report.measurements().get(0).more())
+                .containsKeys("model MB", "peak MB", "seconds")
+                .containsEntry("right", "0.5000");
     }
 
     @Test
     void textsAreOneLineEachAndThoseWithoutLettersAreLeftOut() {
-        EndToEnd run = EndToEnd.here(ROWS, ROWS, 1, 1, folder, "logistic");
+        EndToEnd run = EndToEnd.here(ROWS, ROWS, 1, 1, folder, Optional.empty());
         assertThat(run.train())
                 .containsExactly(
                         new LabelledText("world-news", "Two lines, quoted"), new LabelledText("sport", "A match"));
@@ -153,8 +156,8 @@ class EndToEndTest {
         Path launcher = Files.writeString(folder.resolve("parasift"), program);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         List<LabelledText> rows =
-                EndToEnd.here(ROWS, ROWS, 1, 1, folder, "logistic").train();
-        return new EndToEnd(rows, rows, 1000, runs, List.of(Competitor.parasift(launcher, "logistic", 1)));
+                EndToEnd.here(ROWS, ROWS, 1, 1, folder, Optional.empty()).train();
+        return new EndToEnd(rows, rows, 1000, runs, List.of(Competitor.parasift(launcher, Optional.empty(), 1)));
     }
 
     private Path out() {
