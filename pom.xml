@@ -5,7 +5,7 @@
 
   <groupId>org.parasift</groupId>
   <artifactId>parasift-parent</artifactId>
-  <version>2.0.0</version>
+  <version>3.0.0</version>
   <packaging>pom</packaging>
   <name>Parasift</name>
   <description>Removes boilerplate from scraped news by classifying paragraphs as on-topic or spam.</description>

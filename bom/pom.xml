@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.parasift</groupId>
   <artifactId>parasift-bom</artifactId>
-  <version>2.0.0</version>
+  <version>3.0.0</version>
   <packaging>pom</packaging>
   <name>Parasift BOM</name>
   <description>Bill of materials that aligns the versions of Parasift's artifacts.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.parasift</groupId>
     <artifactId>parasift-parent</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
   <artifactId>parasift-core</artifactId>
   <name>Parasift core</name>

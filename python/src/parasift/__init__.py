@@ -34,7 +34,7 @@ from ._results import Cleaned, Paragraph, Span
 from ._templates import Template, Templates
 from ._training import CorrectedTopic, TrainedTopic, correct_topic, learn_templates, train_topic
 
-__version__ = "2.0.0"
+__version__ = "3.0.0"
 __all__ = [
     "Cleaned",
     "Cleaner",
