@@ -46,7 +46,8 @@ class ReleasedModelsTest {
             "d00be5e7",
             "67a3887a",
             "f9cd973a",
-            "ef963ebe");
+            "ef963ebe",
+            "55717022");
 
     private static final String FIRST_WITH_UNRELATED_PASS = "67a3887a";
 
