@@ -3,8 +3,10 @@ package org.parasift.train.internal.solver;
 import org.parasift.classify.internal.math.weights.Link;
 
 /**
- * Trains multinomial naive Bayes with uniform priors, as Tribuo does. A feature's weight is the logarithm of its smoothed frequency
- * in a label's rows. Features that a label lacks are smoothed with a different divisor, the sum of the absolute logarithms.
+ * Trains multinomial naive Bayes with uniform priors. A feature's weight for a label is the logarithm of {@code (count + alpha) /
+ * (total + alpha * features)}, with the counts of that label's rows. A negative count, as signed vectors have, is taken as 0.
+ *
+ * <p>Tribuo's trainer gives other probabilities, because it uses another divisor for the features that a label lacks.
  */
 public final class NaiveBayesTrainer {
     private NaiveBayesTrainer() {}
@@ -41,22 +43,13 @@ public final class NaiveBayesTrainer {
 
     /** Replaces one label's sums, stored at every {@code step}-th index, with log frequencies. */
     private static void toLogarithms(double[] weights, int from, int step, double alpha) {
-        int columns = weights.length / step;
-        double smoothing = columns * alpha;
-        double sum = 0;
+        double total = 0;
         for (int i = from; i < weights.length; i += step) {
-            sum += weights[i];
+            total += Math.max(0, weights[i]) + alpha;
         }
-        double logarithms = 0;
+        double unseen = StrictMath.log(alpha / total);
         for (int i = from; i < weights.length; i += step) {
-            if (weights[i] > 0) {
-                weights[i] = Math.log((weights[i] + alpha) / (sum + smoothing));
-                logarithms += Math.abs(weights[i]);
-            }
-        }
-        double unseen = Math.log(alpha / (logarithms + smoothing));
-        for (int i = from; i < weights.length; i += step) {
-            weights[i] = weights[i] == 0 ? unseen : weights[i];
+            weights[i] = weights[i] > 0 ? StrictMath.log((weights[i] + alpha) / total) : unseen;
         }
     }
 }

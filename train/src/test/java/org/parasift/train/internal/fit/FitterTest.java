@@ -41,7 +41,7 @@ public class FitterTest {
                 "liblinear",
                 "liblinear(loss=svm)",
                 "liblinear(loss=svm,balanced=yes)",
-                "naive-bayes"
+                "naive-bayes(alpha=0.1)"
             })
     void everyTrainerLearnsTheSeeds(String trainer) throws IOException {
         Corpus seeds = CorpusReader.readSeeds(SEEDS);

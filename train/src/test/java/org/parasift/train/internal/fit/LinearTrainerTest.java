@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
@@ -55,8 +56,9 @@ class LinearTrainerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
-    void naiveBayesHasTribuosProbabilities(int labels) {
-        same(rows(labels), new TrainerSpec.NaiveBayes(0.5), new MultinomialNaiveBayesTrainer(0.5));
+    void tribuosNaiveBayesIsExportedWithItsProbabilities(int labels) {
+        TrainerSpec exported = new TrainerSpec.Tribuo(TrainerConfig.of(new MultinomialNaiveBayesTrainer(0.5)));
+        same(rows(labels), exported, new MultinomialNaiveBayesTrainer(0.5));
     }
 
     @ParameterizedTest
