@@ -40,6 +40,8 @@ import org.parasift.train.internal.tuning.TopicSetting;
 final class ArticleComparison {
     private static final List<String> LABELS = CleaningLabels.STANDARD.sorted();
 
+    private static final String ANY_TOPIC = " --any-topic";
+
     /** A lead in F1 that selects the model from scratch even if there are too few articles for a significance test. */
     private static final double DECISIVE = 0.2;
 
@@ -107,8 +109,10 @@ final class ArticleComparison {
         candidates.add(new Candidate(
                 ModelSelection.FROM_SCRATCH, !isTuned, heldOut.ofScratch(), bySite.flatMap(HeldOut::ofScratch)));
         Map<String, Optional<Decisions>> bases = new LinkedHashMap<>(Map.of(baseName, ofBase));
-        if (tuned.base().model().judgesSubject() && !(isTuned && tuned.model().judgesSubject())) {
-            bases.put(tuned.base().name() + " --any-topic", ofBaseOnAnyTopic);
+        // The row is shown if the selected model has no filter either, or if the reason refers to it.
+        boolean keepsFilter = isTuned && tuned.model().judgesSubject();
+        if (tuned.base().model().judgesSubject() && (!keepsFilter || (heldOut.lead() > 0 && losesOnlyOnAnyTopic()))) {
+            bases.put(tuned.base().name() + ANY_TOPIC, ofBaseOnAnyTopic);
         }
         bases.forEach(
                 (name, counts) -> candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts))));
@@ -137,10 +141,11 @@ final class ArticleComparison {
      * few articles, it replaces only a fine-tuned model that cannot learn them.
      */
     private Optional<String> objectionToScratch() {
-        double lead = f1(heldOut.ofScratch()) - Math.max(f1(ofBase), f1(ofBaseOnAnyTopic));
-        if (lead <= 0) {
-            return Optional.of("training from scratch is " + (lead <= -VISIBLE ? "worse" : "no better") + " than the "
-                    + tuned.base().name() + " model");
+        if (f1(heldOut.ofScratch()) <= Math.max(f1(ofBase), f1(ofBaseOnAnyTopic))) {
+            boolean onAnyTopic = losesOnlyOnAnyTopic();
+            double behind = f1(onAnyTopic ? ofBaseOnAnyTopic : ofBase) - f1(heldOut.ofScratch());
+            return Optional.of("training from scratch is " + (behind >= VISIBLE ? "worse" : "no better") + " than the "
+                    + tuned.base().name() + " model" + (onAnyTopic ? " with" + ANY_TOPIC : ""));
         }
         if (needsFilter()) {
             return Optional.of("a model from scratch has no topic filter to correct");
@@ -153,6 +158,12 @@ final class ArticleComparison {
         return isRisky
                 ? Optional.of("it follows your labels, and there are too few articles to train from scratch")
                 : Optional.empty();
+    }
+
+    /** Returns whether the model from scratch beats the base model with its topic filter, but not without it. */
+    private boolean losesOnlyOnAnyTopic() {
+        double scratch = f1(heldOut.ofScratch());
+        return scratch > f1(ofBase) && scratch <= f1(ofBaseOnAnyTopic);
     }
 
     /** Returns whether the user has corrected the filter before, or now asks it to drop articles. */

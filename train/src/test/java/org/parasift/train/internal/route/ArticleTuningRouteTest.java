@@ -134,6 +134,24 @@ class ArticleTuningRouteTest {
     }
 
     @Test
+    void theReasonNamesTheModelThatTrainingFromScratchDoesNotBeat() throws IOException {
+        // The filter stays on, and drops the one article on sport.
+        Stream<Example> rows = Stream.concat(labelled(POLITICS, 0, 4, true), labelled(SPORT, 20, 21, true))
+                .map(row -> row.paragraph() == 2 ? row.withLabel("on-topic", "", Sure.YES) : row);
+        ModelSelection selection = run(base(), corpus(rows)).selection();
+        Map<String, Double> f1 = selection.candidates().stream()
+                .collect(Collectors.toMap(
+                        ModelSelection.Candidate::name,
+                        model -> model.heldOut().orElseThrow().f1()));
+
+        assertThat(f1.get(ModelSelection.FROM_SCRATCH))
+                .isGreaterThan(f1.get("base"))
+                .isEqualTo(f1.get("base --any-topic"));
+        assertThat(selection.reason())
+                .isEqualTo("training from scratch is no better than the base model with --any-topic");
+    }
+
+    @Test
     void labelsThatKeepOnlyWhatTheTopicFilterSparesAgreeWithIt() {
         Article article = Article.of(
                 "mixed",
