@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +21,10 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.result.TrainingManifest;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.text.Sketches;
 
 /** Protects a model file that the user has not named. Only a model of the same data may replace it. */
 public final class UnnamedModel {
@@ -80,22 +85,54 @@ public final class UnnamedModel {
         }
     }
 
-    /** Throws unless the model was trained on exactly these files, and on the same labels. */
+    /** Throws unless the model was trained on this data, or on an earlier version of it. */
     void requireTrainedOn(Corpus corpus) throws IOException {
+        require(entries -> hasMostLabels(entries, corpus)
+                && (hasFiles(entries, corpus) || (hasMostFileNames(entries, corpus) && hasMostTexts(entries, corpus))));
+    }
+
+    /** An edit may add or remove a label, but another column of the same file has other labels. */
+    private static boolean hasMostLabels(Map<String, String> manifest, Corpus corpus) {
         String labels = String.join(", ", corpus.labels());
-        require(entries -> entries.getOrDefault("data.labels", labels).equals(labels));
-        requireHashes(
-                key -> key.startsWith(HASH) && !key.startsWith(HASH_OF_BASE),
-                Set.copyOf(corpus.sha256ByFile().values()));
+        Set<String> now = new HashSet<>(List.of(labels.split(", ", -1)));
+        List<String> before =
+                List.of(manifest.getOrDefault(TrainingManifest.LABELS, labels).split(", ", -1));
+        return 2 * before.stream().filter(now::contains).count() > before.size();
+    }
+
+    private static boolean hasFiles(Map<String, String> manifest, Corpus corpus) {
+        return hashes(manifest, UnnamedModel::isOwnFile)
+                .equals(Set.copyOf(corpus.sha256ByFile().values()));
+    }
+
+    private static boolean hasMostFileNames(Map<String, String> manifest, Corpus corpus) {
+        List<String> before = manifest.keySet().stream()
+                .filter(UnnamedModel::isOwnFile)
+                .map(key -> key.substring(HASH.length()))
+                .toList();
+        return 2 * before.stream().filter(corpus.sha256ByFile()::containsKey).count() > before.size();
+    }
+
+    private static boolean isOwnFile(String key) {
+        return key.startsWith(HASH) && !key.startsWith(HASH_OF_BASE);
+    }
+
+    /** Returns whether the data still has most of the model's texts or articles, however many it has gained. */
+    private static boolean hasMostTexts(Map<String, String> manifest, Corpus corpus) {
+        List<String> kept = corpus.standalone()
+                ? TrainedOn.texts(Map.of(TrainedOn.TEXTS, manifest.getOrDefault(TrainedOn.TEXTS, "")), corpus)
+                : Sketches.parse(manifest.getOrDefault(TrainedOn.SKETCHES, "")).copies(corpus.articles());
+        String before = manifest.getOrDefault(corpus.standalone() ? "data.counted" : "data.articles", "");
+        return before.matches("[0-9]{1,9}") && 2L * kept.size() > Integer.parseInt(before);
     }
 
     /** Throws unless the manifest has exactly these hashes under the selected keys. */
     void requireHashes(Predicate<String> keys, Set<String> hashes) throws IOException {
-        require(entries -> entries.keySet().stream()
-                .filter(keys)
-                .map(entries::get)
-                .collect(Collectors.toSet())
-                .equals(hashes));
+        require(entries -> hashes(entries, keys).equals(hashes));
+    }
+
+    private static Set<String> hashes(Map<String, String> manifest, Predicate<String> keys) {
+        return manifest.keySet().stream().filter(keys).map(manifest::get).collect(Collectors.toSet());
     }
 
     /** Throws unless the manifest passes a test for the same data. */

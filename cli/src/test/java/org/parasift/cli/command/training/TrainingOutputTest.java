@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +72,34 @@ class TrainingOutputTest {
         assertThat(other.err()).contains("a model of other data", "-o");
         assertThat(model).hasBinaryContent(first);
         train(EXAMPLES.resolve("paragraphs.csv"), "-o", model).succeeded();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEditedFileReplacesItsModelButOtherTextsOfThatNameDoNot(boolean inArticles) throws IOException {
+        Path data = folder.resolve("data.csv");
+        Path model = folder.resolve("model/parasift.psm");
+        train(Files.writeString(data, table(0, 12, inArticles))).succeeded();
+        byte[] first = Files.readAllBytes(model);
+
+        train(Files.writeString(data, table(0, 13, inArticles))).succeeded();
+        byte[] second = Files.readAllBytes(model);
+        assertThat(second).isNotEqualTo(first);
+
+        for (String other : List.of(
+                table(100, 113, inArticles),
+                table(0, 4, inArticles),
+                table(0, 13, inArticles).replace("north", "east").replace("south", "west"))) {
+            assertThat(train(Files.writeString(data, other)).err()).contains("a model of other data");
+        }
+        assertThat(model).hasBinaryContent(second);
+    }
+
+    private static String table(int from, int to, boolean inArticles) {
+        return IntStream.range(from, to)
+                .mapToObj(row -> (inArticles ? "a" + row + ",0," : "") + (row % 2 == 0 ? "north" : "south")
+                        + ",Report number " + row + " has arrived\n")
+                .collect(Collectors.joining("", (inArticles ? "article,paragraph," : "") + "label,text\n", ""));
     }
 
     @Test
