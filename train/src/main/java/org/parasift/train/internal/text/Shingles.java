@@ -27,14 +27,14 @@ public final class Shingles {
     /** Returns the distinct shingles of an article, in ascending order. */
     static long[] of(Article article) {
         long[] found = all(article);
-        Arrays.sort(found);
+        HashSort.sort(found);
         int distinct = 0;
         for (int i = 0; i < found.length; i++) {
             if (i == 0 || found[i] != found[i - 1]) {
                 found[distinct++] = found[i];
             }
         }
-        return Arrays.copyOf(found, distinct);
+        return distinct == found.length ? found : Arrays.copyOf(found, distinct);
     }
 
     /** Returns the shingles of an article in text order. */
