@@ -54,7 +54,7 @@ public record Corpus(
      */
     public Corpus {
         articles = List.copyOf(articles);
-        examples = List.copyOf(examples);
+        examples = ExampleList.of(examples);
         sha256ByFile = Collections.unmodifiableSortedMap(new TreeMap<>(sha256ByFile));
         warnings = ReadLog.of(warnings);
     }
@@ -83,12 +83,12 @@ public record Corpus(
 
     /** {@return the distinct labels of the {@linkplain #counted() counted rows}, sorted} */
     public List<String> labels() {
-        return counted().stream().map(Example::label).distinct().sorted().toList();
+        return ExampleList.of(examples).labels();
     }
 
     /** {@return the rows that are trained on and scored, in order: those not marked {@link Sure#NO}} */
     public List<Example> counted() {
-        return examples.stream().filter(Example::isCounted).toList();
+        return ExampleList.of(examples).counted();
     }
 
     /** {@return the site of each article by its ID, or an empty string if it has none} */
@@ -96,6 +96,17 @@ public record Corpus(
         Map<String, String> sites = new LinkedHashMap<>();
         examples.forEach(row -> sites.putIfAbsent(row.article().id(), row.site()));
         return Collections.unmodifiableMap(sites);
+    }
+
+    /** {@return the {@linkplain Example.Metadata#group() group} of each text that has one, by its ID} */
+    public Map<String, String> groups() {
+        Map<String, String> groups = new LinkedHashMap<>();
+        for (Example row : examples) {
+            if (!row.metadata().group().isEmpty()) {
+                groups.putIfAbsent(row.article().id(), row.metadata().group());
+            }
+        }
+        return Collections.unmodifiableMap(groups);
     }
 
     /**
@@ -117,14 +128,17 @@ public record Corpus(
      * Respells labels that differ from others only in case, spaces, hyphens or underscores.
      *
      * @param others the spellings to use, such as the labels of a model
-     * @return a copy
+     * @return the corpus with those spellings
      */
     public Corpus spelledLike(Iterable<String> others) {
         return spelled(new LabelSpellings(others), new Notices());
     }
 
-    /** Returns a copy with one spelling per label. */
+    /** Returns the corpus with one spelling per label. */
     Corpus spelled(LabelSpellings spellings, Notices changes) {
+        if (counted().size() == examples.size() && labels().stream().allMatch(spellings::keeps)) {
+            return this;
+        }
         List<Example> spelled = new ArrayList<>(examples.size());
         for (Example example : examples) {
             String label = spellings.of(example.label());

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.Decompression;
@@ -130,11 +129,13 @@ public final class CorpusReader {
     private Corpus corpus(String name, boolean plain, List<Row> table) {
         List<Article> articles = new ArrayList<>();
         List<Example> examples = new ArrayList<>();
-        byArticle(table).forEach((id, rows) -> {
-            Article article = Article.of(id, rows.stream().map(Row::text).toList());
+        for (List<Row> rows : byArticle(table)) {
+            List<String> paragraphs = new ArrayList<>(rows.size());
+            rows.forEach(row -> paragraphs.add(row.text()));
+            Article article = Article.of(rows.getFirst().article(), paragraphs);
             articles.add(article);
             rows.forEach(row -> examples.add(example(row, article)));
-        });
+        }
         return corpus(name, name, plain, articles, examples);
     }
 
@@ -156,8 +157,18 @@ public final class CorpusReader {
         }
     }
 
-    private static Map<String, List<Row>> byArticle(List<Row> rows) {
-        return rows.stream().collect(Collectors.groupingBy(Row::article, LinkedHashMap::new, Collectors.toList()));
+    /** Splits rows, in which those of an article are consecutive. */
+    private static List<List<Row>> byArticle(List<Row> rows) {
+        List<List<Row>> articles = new ArrayList<>();
+        int start = 0;
+        for (int end = 1; end <= rows.size(); end++) {
+            if (end == rows.size()
+                    || !rows.get(end).article().equals(rows.get(start).article())) {
+                articles.add(rows.subList(start, end));
+                start = end;
+            }
+        }
+        return articles;
     }
 
     private static Example example(Row row, Article article) {
@@ -166,17 +177,12 @@ public final class CorpusReader {
     }
 
     private Corpus corpus(String name, String file, boolean plain, List<Article> articles, List<Example> examples) {
-        LabelSpellings labels = LabelSpellings.commonest(
-                examples.stream().filter(Example::isCounted).map(Example::label));
-        LabelSpellings kinds = LabelSpellings.commonest(examples.stream().map(Example::kind));
-        List<Example> ofKinds = examples.stream()
-                .map(row -> row.withLabel(row.label(), kinds.of(row.kind()), row.sure()))
-                .toList();
-        Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced);
+        Corpus corpus = new Corpus(name, file, plain, articles, withSpelledKinds(examples), hashes, replaced);
         if (kind == LabelledRows.Kind.MULTI_LABEL) {
             return corpus.withNotices(notices);
         }
-        Corpus spelled = corpus.spelled(labels, notices);
+        Corpus spelled = corpus.spelled(
+                LabelSpellings.commonest(corpus.counted().stream().map(Example::label)), notices);
         reportSimilarLabels(spelled.counted(), file);
         if (plain) { // the label of a paragraph may rightly depend on its article
             reportConflicts(spelled.counted(), file);
@@ -184,8 +190,18 @@ public final class CorpusReader {
         return spelled.withNotices(notices);
     }
 
+    private static List<Example> withSpelledKinds(List<Example> examples) {
+        if (examples.stream().allMatch(row -> row.kind().isEmpty())) {
+            return examples;
+        }
+        LabelSpellings kinds = LabelSpellings.commonest(examples.stream().map(Example::kind));
+        return examples.stream()
+                .map(row -> row.withLabel(row.label(), kinds.of(row.kind()), row.sure()))
+                .toList();
+    }
+
     private void reportConflicts(List<Example> rows, String file) {
-        Map<String, Example> firstByText = new HashMap<>();
+        Map<String, Example> firstByText = HashMap.newHashMap(rows.size());
         for (Example row : rows) {
             Example first = firstByText.putIfAbsent(row.text(), row);
             if (first != null && !first.label().equals(row.label())) {
@@ -226,8 +242,10 @@ public final class CorpusReader {
             throw new InputException(labels, 1, "no columns 'article' and 'paragraph'", "both, to find the paragraphs");
         }
         Map<String, List<Row>> rows = new LinkedHashMap<>();
-        byArticle(table.rows)
-                .forEach((name, own) -> rows.put(articles.containsKey(name) ? name : withoutSuffix(name), own));
+        for (List<Row> own : byArticle(table.rows)) {
+            String name = own.getFirst().article();
+            rows.put(articles.containsKey(name) ? name : withoutSuffix(name), own);
+        }
         List<Example> examples = new ArrayList<>();
         try {
             rows.forEach((id, own) -> examples.addAll(examples(id, own, articles.get(id))));

@@ -40,8 +40,10 @@ public record Example(
      * @param site the site that fields such as {@code url} imply, or an empty string. If templates may also name the
      *     host of a web archive or redirector, that follows after the character U+001F.
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
+     * @param group the name that a standalone text shares with others that must be in the same fold, such as the URL of
+     *     a reviewed product, or an empty string
      */
-    public record Metadata(String title, String site, boolean accepted) {
+    public record Metadata(String title, String site, boolean accepted, String group) {
         /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
@@ -56,13 +58,24 @@ public record Example(
         }
 
         /**
+         * Creates the metadata of a row that is in no group.
+         *
+         * @param title the article's title, or an empty string
+         * @param site the implied site, or an empty string
+         * @param accepted whether the label is an accepted suggestion
+         */
+        public Metadata(String title, String site, boolean accepted) {
+            this(title, site, accepted, "");
+        }
+
+        /**
          * Returns a copy with another origin of the label.
          *
          * @param isAccepted whether the label is an accepted suggestion
          * @return the copy
          */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted);
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group);
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.train.internal.text.SeveralLabels;
@@ -34,17 +33,18 @@ final class LabelSpellings {
 
     /** Uses each label's fixed spelling, or else its most frequent one; ties are broken alphabetically. */
     static LabelSpellings commonest(Stream<String> labels) {
-        Map<String, Integer> counts = new TreeMap<>();
-        labels.forEach(label -> counts.merge(label, 1, Integer::sum));
-        Stream<String> sorted = counts.entrySet().stream()
-                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-                .map(Map.Entry::getKey);
+        Stream<String> sorted = LabelCounts.of(labels).keySet().stream();
         return new LabelSpellings(Stream.concat(KNOWN.stream(), sorted).toList());
     }
 
     /** Returns the canonical spelling of a label, or the label itself. */
     String of(String label) {
         return known.computeIfAbsent(label, asked -> byPlain.getOrDefault(plain(asked), asked));
+    }
+
+    /** Returns whether a label has its canonical spelling. */
+    boolean keeps(String label) {
+        return of(label).equals(label);
     }
 
     private static String plain(String written) {

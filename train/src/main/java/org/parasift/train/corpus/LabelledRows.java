@@ -5,6 +5,8 @@ import static org.parasift.io.internal.data.MalformedDataException.quote;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,9 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.parasift.classify.internal.text.site.ArticleSite;
-import org.parasift.io.document.Format;
+import org.parasift.io.internal.data.Ambiguity;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
@@ -28,9 +30,6 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.Origin;
-import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -49,12 +48,19 @@ final class LabelledRows {
             String kind,
             Sure sure,
             String site,
-            Example.Metadata metadata) {}
+            Example.Metadata metadata) {
+        Row inGroup(String name) {
+            Example.Metadata grouped =
+                    new Example.Metadata(metadata.title(), metadata.site(), metadata.accepted(), name);
+            return new Row(line, article, paragraph, label, text, kind, sure, site, grouped);
+        }
+    }
 
     /** Missing-value markers of R, pandas, spreadsheets and databases. */
     private static final Set<String> MISSING = Set.of("NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
 
-    private static final Article NO_TEXT = ParagraphSplitter.split("", "");
+    /** The labels that teach cleaning, for which it matters whether a paragraph has its context. */
+    private static final List<String> CLEANING = List.of("on-topic", "geopolitics", "spam");
 
     private final String file;
     private final CorpusOptions options;
@@ -72,6 +78,12 @@ final class LabelledRows {
 
     /** Whether {@code NA} is a label, because the others are {@link Regions}. */
     private boolean naIsRegion;
+
+    /** The value in the article column of each standalone text. */
+    private final List<String> articleNames = new ArrayList<>();
+
+    /** The value in the id column of each standalone text. */
+    private final List<String> ids = new ArrayList<>();
 
     /** What a file holds. */
     enum Kind {
@@ -112,7 +124,8 @@ final class LabelledRows {
                 options.textConverter(),
                 false,
                 false,
-                1);
+                1,
+                false);
         try (DataReader reader = DataReaders.open(in, how, options.isJson())) {
             all.read(reader);
             all.replaced = reader.replaced();
@@ -131,10 +144,14 @@ final class LabelledRows {
 
     private void read(DataReader reader) throws IOException {
         ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE);
+        if (kind != Kind.LABELS_ONLY) { // labels without texts find their paragraphs only by counting
+            articles.allowingGaps();
+        }
+        RowMetadata described = new RowMetadata(file);
         Map<String, Example.Metadata> metadata = new HashMap<>();
         Set<Long> accepted = new HashSet<>();
         List<LineLabels> lists = new ArrayList<>();
-        Set<String> otherLabels = new HashSet<>();
+        Set<String> cells = new HashSet<>();
         // Only all the other labels show what NA means, so the texts from the first NA on wait for the end.
         List<Runnable> waiting = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
@@ -147,9 +164,7 @@ final class LabelledRows {
                 continue;
             }
             String cell = record.text(Field.LABEL).strip();
-            if (!cell.isEmpty() && !MISSING.contains(cell)) {
-                otherLabels.add(cell);
-            }
+            cells.add(cell);
             boolean nowhere = inArticles
                     && record.text(Field.PARAGRAPH).isBlank()
                     && record.text(Field.LABEL).isBlank();
@@ -160,9 +175,10 @@ final class LabelledRows {
                 if (reader.row().filter(LabelledRows::isAccepted).isPresent()) {
                     accepted.add(record.number());
                 }
-                metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
+                metadata.computeIfAbsent(
+                        record.text(Field.ARTICLE), id -> described.of(id, reader.row(), Optional.empty()));
             } else {
-                Example.Metadata own = metadata(record.text(Field.ID), reader, record.json());
+                Example.Metadata own = described.of(record.text(Field.ID), reader.row(), record.json());
                 DataRecord text = record;
                 if (waiting.isEmpty() && !cell.equals(Regions.NA)) {
                     addText(text, own, lists);
@@ -171,25 +187,106 @@ final class LabelledRows {
                 }
             }
         }
-        naIsRegion = Regions.areMostOf(otherLabels);
+        List<String> labels = cells.stream()
+                .filter(cell -> !cell.isEmpty() && !MISSING.contains(cell))
+                .toList();
+        naIsRegion = cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels);
         waiting.forEach(Runnable::run);
+        Optional<Ambiguity> ambiguity = reader.ambiguity();
         if (lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
             splitIntoLines(lists);
+        } else if (ambiguity.isPresent()) {
+            keepSeparate(ambiguity.get(), labels);
         }
-        for (ArticleRows.Rows article = articles.remove(); article != null; article = articles.remove()) {
-            int paragraph = 0;
-            Example.Metadata own = metadata.getOrDefault(article.article(), Example.Metadata.NONE);
-            for (DataRecord record : records(article::records)) {
-                Example.Metadata ofRow = own.accepted(accepted.contains(record.number()));
-                paragraph += add(record, article.article(), paragraph, ofRow) ? 1 : 0;
+        addArticles(
+                paragraphs(articles),
+                (article, record) -> metadata.getOrDefault(article, Example.Metadata.NONE)
+                        .accepted(accepted.contains(record.number())));
+    }
+
+    private void addText(DataRecord record, Example.Metadata metadata, List<LineLabels> lists) {
+        if (add(record, Integer.toString(rows.size() + 1), 0, metadata)) {
+            articleNames.add(record.text(Field.ARTICLE));
+            ids.add(record.text(Field.ID));
+            if (kind == Kind.TEXTS) {
+                LineLabels.of(record, metadata).ifPresent(lists::add);
             }
         }
     }
 
-    private void addText(DataRecord record, Example.Metadata metadata, List<LineLabels> lists) {
-        if (add(record, Integer.toString(rows.size() + 1), 0, metadata) && kind == Kind.TEXTS) {
-            LineLabels.of(record, metadata).ifPresent(lists::add);
+    /** Reads texts that share a name as separate ones, unless they may well be the paragraphs of articles to clean. */
+    private void keepSeparate(Ambiguity shared, List<String> labels) {
+        LabelSpellings cleaning = new LabelSpellings(CLEANING);
+        boolean teachesCleaning = labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
+        if (shared.isUnclearWhichRows() || (shared.ofSingleLines() && teachesCleaning)) {
+            throw shared.refusal();
         }
+        String column = quote(shared.column());
+        String folds = group(shared.field() == Field.ID ? ids : articleNames);
+        notices.add(
+                "rows that share a value in " + column + " are read as separate texts, " + folds + " (--article-column "
+                        + column + " joins them)",
+                file);
+    }
+
+    /** Keeps the texts with the same name in one fold if possible, and says whether it is. */
+    private String group(List<String> names) {
+        Optional<List<Row>> grouped = TextGroups.assign(rows, names, kind == Kind.MULTI_LABEL);
+        grouped.ifPresent(marked -> Collections.copy(rows, marked));
+        return grouped.isPresent()
+                ? "and held out together"
+                : "and not held out together, because their labels occur nowhere else, so scores may be too high";
+    }
+
+    private List<Paragraphs> paragraphs(ArticleRows articles) {
+        List<Paragraphs> all = new ArrayList<>();
+        for (ArticleRows.Rows article = articles.remove(); article != null; article = articles.remove()) {
+            all.add(new Paragraphs(
+                    article.article(), records(article::records), article.hasGaps(), article.neighbours()));
+        }
+        return all;
+    }
+
+    private void addArticles(List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata) {
+        if (rows.isEmpty() && Paragraphs.areSample(articles)) {
+            addSample(articles, metadata);
+            return;
+        }
+        for (Paragraphs article : articles) {
+            if (article.hasGaps()) {
+                notices.add(
+                        "an article lacks some paragraph numbers, so its other rows are read as neighbours",
+                        file + ":" + article.records().getFirst().line());
+            }
+            int paragraph = 0;
+            for (DataRecord record : article.records()) {
+                paragraph +=
+                        add(record, article.article(), paragraph, metadata.apply(article.article(), record)) ? 1 : 0;
+            }
+        }
+    }
+
+    /** Adds the rows as standalone texts, in file order. */
+    private void addSample(List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata) {
+        inArticles = false;
+        List<Map.Entry<String, DataRecord>> sample = articles.stream()
+                .flatMap(article -> article.records().stream().map(record -> Map.entry(article.article(), record)))
+                .sorted(Comparator.comparingLong(row -> row.getValue().number()))
+                .toList();
+        List<String> names = new ArrayList<>();
+        for (Map.Entry<String, DataRecord> row : sample) {
+            if (add(
+                    row.getValue(),
+                    Integer.toString(rows.size() + 1),
+                    0,
+                    metadata.apply(row.getKey(), row.getValue()))) {
+                names.add(row.getKey());
+            }
+        }
+        notices.add(
+                "the paragraph numbers are those of a sample, so the rows of an article are read as separate texts, "
+                        + group(names),
+                file);
     }
 
     /** Replaces each text with an article whose paragraphs are its lines. */
@@ -210,15 +307,6 @@ final class LabelledRows {
     private static boolean isAccepted(TableRow row) {
         int column = row.header().names().indexOf("accepted_suggestion");
         return column >= 0 && row.cell(column).equals("yes");
-    }
-
-    /** Finds the title and site of the last record with the code that cleaning uses. */
-    private Example.Metadata metadata(String id, DataReader reader, Optional<JsonObject> json) {
-        Origin origin = new Origin(file, "", Format.CSV, false, "", json)
-                .withRows(reader.row().stream().toList(), List.of());
-        InputDocument.Text document = new InputDocument.Text(id, NO_TEXT, origin);
-        ArticleSite site = ArticleSite.of(document.templateSiteSupplier());
-        return new Example.Metadata(document.title(), site.format());
     }
 
     private List<DataRecord> records(Supplier<List<DataRecord>> article) {

@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
@@ -40,8 +44,9 @@ public final class MultiLabelCorpus {
         this.columns = columns;
         this.rows = texts.counted();
         this.labelSets = labelSets;
-        this.labels =
-                labelSets.stream().flatMap(List::stream).distinct().sorted().toList();
+        Set<String> distinct = new HashSet<>();
+        labelSets.forEach(distinct::addAll);
+        this.labels = distinct.stream().sorted().toList();
     }
 
     /**
@@ -100,19 +105,20 @@ public final class MultiLabelCorpus {
                     "one text per row, which --article-column \"\" selects in this file");
         }
         requireNames(texts);
+        Map<String, List<String>> byCell = new HashMap<>();
         List<List<String>> written = texts.counted().stream()
-                .map(row -> List.copyOf(SeveralLabels.split(row.label(), separator)))
+                .map(row ->
+                        byCell.computeIfAbsent(row.label(), cell -> List.copyOf(SeveralLabels.split(cell, separator))))
                 .toList();
         MultiLabelCorpus corpus = new MultiLabelCorpus(texts, columns, written);
         corpus.checkCells(notices);
-        MultiLabelCorpus spelled =
-                corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), notices);
+        MultiLabelCorpus spelled = corpus.spelled(LabelSpellings.commonest(corpus.occurrences()), notices);
         spelled.reportSimilarLabels(notices);
         return new MultiLabelCorpus(texts.withNotices(notices), columns, spelled.labelSets);
     }
 
     private void reportSimilarLabels(Notices notices) {
-        SimilarLabels similar = new SimilarLabels(labelSets.stream().flatMap(List::stream));
+        SimilarLabels similar = new SimilarLabels(occurrences());
         for (int i = 0; i < rows.size(); i++) {
             Example row = rows.get(i);
             for (String label : labelSets.get(i)) {
@@ -204,6 +210,11 @@ public final class MultiLabelCorpus {
         return new MultiLabelCorpus(texts.without(ids), columns, others);
     }
 
+    /** Returns each label once per text that has it. */
+    private Stream<String> occurrences() {
+        return labelSets.stream().mapMulti(Iterable::forEach);
+    }
+
     private String place(Example row) {
         return texts.file() + ":" + row.line();
     }
@@ -266,7 +277,6 @@ public final class MultiLabelCorpus {
     /** Returns a summary, such as {@code tags.csv: 60 texts (grain 41, trade 28)}. */
     @Override
     public String toString() {
-        return texts.name() + ": " + NumberFormats.count(size(), "text")
-                + LabelCounts.inParentheses(labelSets.stream().flatMap(List::stream));
+        return texts.name() + ": " + NumberFormats.count(size(), "text") + LabelCounts.inParentheses(occurrences());
     }
 }

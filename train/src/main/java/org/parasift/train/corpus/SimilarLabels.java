@@ -2,14 +2,15 @@ package org.parasift.train.corpus;
 
 import static org.parasift.io.internal.data.MalformedDataException.quote;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,12 @@ final class SimilarLabels {
     /** In shorter labels, one letter is significant: {@code Iran} and {@code Iraq}. */
     private static final int MIN_LETTERS_FOR_TYPO = 5;
 
+    /** A longer value is a text in the wrong column. */
+    private static final int MAX_LETTERS = 200;
+
+    /** The most letters that a plural adds. */
+    private static final int MAX_LENGTH_DIFFERENCE = 2;
+
     private static final Pattern NOT_LETTER = Pattern.compile("[^\\p{L}\\p{M}]");
 
     private final Map<String, String> warnings = new HashMap<>();
@@ -38,10 +45,18 @@ final class SimilarLabels {
             return new Label(name, rows, letters, name.chars().anyMatch(Character::isDigit));
         }
 
-        /** Labels with digits, such as {@code 1-2 stars} and {@code 12 stars}, form scales and resemble nothing. */
+        /** Returns the letters, each way to omit one, and the singular. Labels that resemble each other share one of these. */
+        Stream<String> variants() {
+            Stream<String> shorter = IntStream.range(0, letters.length())
+                    .mapToObj(i -> letters.substring(0, i) + letters.substring(i + 1));
+            String stem = letters.endsWith("es") ? letters.substring(0, letters.length() - "es".length()) : letters;
+            String withY = letters.endsWith("ies") ? stem.substring(0, stem.length() - 1) + "y" : letters;
+            return Stream.concat(Stream.of(letters, stem, withY), shorter).distinct();
+        }
+
         boolean resembles(Label other) {
             int length = Math.min(letters.length(), other.letters.length());
-            if (length < MIN_LETTERS || hasDigits || other.hasDigits) {
+            if (length < MIN_LETTERS) {
                 return false;
             }
             return letters.equals(other.letters)
@@ -51,21 +66,33 @@ final class SimilarLabels {
         }
     }
 
-    /** Compares the labels of all rows. */
+    /** Compares the labels of all rows. Only those with a common variant are compared, which keeps the time linear. */
     SimilarLabels(Stream<String> labelOfEachRow) {
-        Map<String, Integer> counts = new TreeMap<>();
-        labelOfEachRow.forEach(label -> counts.merge(label, 1, Integer::sum));
-        List<Label> labels = counts.entrySet().stream()
-                .map(entry -> Label.of(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingInt(Label::rows).reversed())
-                .toList();
-        for (Label rare : labels) {
-            if (rare.rows() <= MAX_ROWS) {
-                labels.stream()
-                        .takeWhile(frequent -> frequent.rows() >= MIN_RATIO * rare.rows())
-                        .filter(rare::resembles)
-                        .findFirst()
-                        .ifPresent(frequent -> warnings.put(rare.name(), describe(rare, frequent)));
+        Map<String, Integer> counts = LabelCounts.of(labelOfEachRow);
+        if (counts.values().stream().allMatch(rows -> rows > MAX_ROWS)) {
+            return;
+        }
+        Map<String, List<Label>> frequentByVariant = new HashMap<>();
+        int longest = 0;
+        // The most frequent labels come first, so those that a label can resemble are indexed before it.
+        for (Map.Entry<String, Integer> count : counts.entrySet()) {
+            Label label = Label.of(count.getKey(), count.getValue());
+            if (label.hasDigits()) {
+                continue; // labels such as "1-2 stars" and "12 stars" form scales
+            }
+            if (label.rows() <= MAX_ROWS && label.letters().length() <= longest + MAX_LENGTH_DIFFERENCE) {
+                label.variants()
+                        .flatMap(variant -> frequentByVariant.getOrDefault(variant, List.of()).stream())
+                        .filter(frequent -> frequent.rows() >= MIN_RATIO * label.rows() && label.resembles(frequent))
+                        .min(Comparator.comparingInt(Label::rows).reversed().thenComparing(Label::name))
+                        .ifPresent(frequent -> warnings.put(label.name(), describe(label, frequent)));
+            }
+            if (label.rows() >= MIN_RATIO && label.letters().length() <= MAX_LETTERS) {
+                longest = Math.max(longest, label.letters().length());
+                label.variants()
+                        .forEach(variant -> frequentByVariant
+                                .computeIfAbsent(variant, first -> new ArrayList<>())
+                                .add(label));
             }
         }
     }

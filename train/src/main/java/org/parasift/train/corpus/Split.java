@@ -1,24 +1,23 @@
 package org.parasift.train.corpus;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.text.ArticleGroups;
 import org.parasift.train.internal.text.Clusters;
+import org.parasift.train.internal.text.HashSort;
 import org.parasift.train.internal.text.Shingles;
 
 /**
  * Cross-validation folds. An article and its near-duplicates always share a fold, so a model is never tested on text
- * that it was trained on. The same corpus and seed give the same folds.
+ * that it was trained on. So do the texts of a {@linkplain Corpus#groups() group}. The same corpus and seed give the same folds.
  *
  * @param name the unit that is held out: {@code "article"}, {@code "site"} or {@code "text"}
  * @param parts the counted rows of each fold, in corpus order
@@ -85,7 +84,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
      */
     public static Split bySite(Corpus corpus, long seed) {
         int[] clusters = Clusters.discountingReplies(corpus.articles(), false);
-        return grouped("site", corpus, ArticleGroups.bySite(corpus.articles(), corpus.sites(), clusters), seed);
+        return grouped("site", corpus, ArticleGroups.byName(corpus.articles(), corpus.sites(), clusters), seed);
     }
 
     /**
@@ -97,10 +96,10 @@ public record Split(String name, List<List<Example>> parts, int groups) {
      * @return the folds
      */
     public static Split byText(Corpus corpus, int folds, long seed) {
-        Map<Integer, List<Example>> groups = groups(corpus, Clusters.of(corpus.articles(), true));
+        List<Group> groups = groups(corpus, Clusters.of(corpus.articles(), true));
         // Stratify by the label of each group's first row.
-        Map<String, List<List<Example>>> byLabel = shuffled(groups, seed).stream()
-                .collect(Collectors.groupingBy(group -> group.get(0).label(), TreeMap::new, Collectors.toList()));
+        Map<String, List<Group>> byLabel =
+                new TreeMap<>(shuffled(groups, seed).stream().collect(Collectors.groupingBy(group -> group.label)));
         return new Split("text", deal(corpus, byLabel.values(), Math.min(folds, groups.size())), groups.size());
     }
 
@@ -140,15 +139,62 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return NumberFormats.count(folds(), "fold") + " by " + name + "; rows per fold: " + sizes;
     }
 
+    /** Counted rows that share a fold. */
+    private static final class Group {
+        /** The label of the first row. */
+        final String label;
+
+        /** The positions of the rows in {@link Corpus#counted()}. */
+        final List<Integer> rows = new ArrayList<>(1);
+
+        Group(String label) {
+            this.label = label;
+        }
+    }
+
     private static Split grouped(String name, Corpus corpus, int[] groupOf, long seed) {
-        Map<Integer, List<Example>> groups = groups(corpus, groupOf);
-        List<List<Example>> order = new ArrayList<>(groups.values());
+        List<Group> groups = groups(corpus, groupOf);
         if (groups.size() > LEAVE_ONE_OUT) {
             // Assigning the largest groups first balances the folds. Ties keep their seeded order.
-            order = shuffled(groups, seed);
-            order.sort(Comparator.comparingInt((List<Example> group) -> -group.size()));
+            groups = shuffled(groups, seed);
+            groups.sort(Comparator.comparingInt(group -> -group.rows.size()));
         }
-        return new Split(name, deal(corpus, List.of(order), Math.min(groups.size(), LEAVE_ONE_OUT)), groups.size());
+        return new Split(name, deal(corpus, List.of(groups), Math.min(groups.size(), LEAVE_ONE_OUT)), groups.size());
+    }
+
+    /** Returns the groups that have counted rows, in corpus order. */
+    private static List<Group> groups(Corpus corpus, int[] groupOf) {
+        Map<String, Integer> groupOfId =
+                Clusters.byId(corpus.articles(), ArticleGroups.byName(corpus.articles(), corpus.groups(), groupOf));
+        Group[] byNumber = new Group[groupOf.length];
+        List<Group> groups = new ArrayList<>();
+        List<Example> rows = corpus.counted();
+        for (int r = 0; r < rows.size(); r++) {
+            Example row = rows.get(r);
+            Integer number = groupOfId.get(row.article().id());
+            if (number == null) {
+                throw new IllegalArgumentException("article " + row.article().id() + " is not in the corpus");
+            }
+            if (byNumber[number] == null) {
+                byNumber[number] = new Group(row.label());
+                groups.add(byNumber[number]);
+            }
+            byNumber[number].rows.add(r);
+        }
+        return groups;
+    }
+
+    /** Orders the groups by a hash of the seed and their position. No two have the same hash. */
+    private static List<Group> shuffled(List<Group> groups, long seed) {
+        long[] hashes = new long[groups.size()];
+        Arrays.setAll(hashes, i -> Shingles.mix(seed * 0x9E3779B97F4A7C15L + i + 1));
+        long[] sorted = hashes.clone();
+        HashSort.sort(sorted);
+        List<Group> order = new ArrayList<>(groups);
+        for (int i = 0; i < hashes.length; i++) {
+            order.set(Arrays.binarySearch(sorted, hashes[i]), groups.get(i));
+        }
+        return order;
     }
 
     /**
@@ -156,54 +202,34 @@ public record Split(String name, List<List<Example>> parts, int groups) {
      *
      * @return the counted rows of each fold, in corpus order; no fold is empty
      */
-    private static List<List<Example>> deal(Corpus corpus, Collection<List<List<Example>>> strata, int count) {
-        Map<String, Integer> partOf = new HashMap<>();
+    private static List<List<Example>> deal(Corpus corpus, Collection<List<Group>> strata, int count) {
+        List<Example> rows = corpus.counted();
+        int[] partOf = new int[rows.size()];
         int[] total = new int[count];
-        for (List<List<Example>> stratum : strata) {
+        for (List<Group> stratum : strata) {
             int[] filled = new int[count];
-            for (List<Example> group : stratum) {
-                int smallest = 0;
-                for (int p = 1; p < count; p++) {
-                    if (filled[p] < filled[smallest] || (filled[p] == filled[smallest] && total[p] < total[smallest])) {
-                        smallest = p;
-                    }
-                }
-                filled[smallest] += group.size();
-                total[smallest] += group.size();
-                for (Example example : group) {
-                    partOf.put(example.article().id(), smallest);
-                }
+            for (Group group : stratum) {
+                int part = smallest(filled, total);
+                filled[part] += group.rows.size();
+                total[part] += group.rows.size();
+                group.rows.forEach(row -> partOf[row] = part);
             }
         }
-        Map<Integer, List<Example>> parts = corpus.counted().stream()
-                .collect(Collectors.groupingBy(
-                        row -> Objects.requireNonNull(partOf.get(row.article().id())),
-                        TreeMap::new,
-                        Collectors.toList()));
-        return List.copyOf(parts.values());
-    }
-
-    /** Returns the counted rows of each group, in corpus order. */
-    private static Map<Integer, List<Example>> groups(Corpus corpus, int[] groupOf) {
-        Map<String, Integer> groupOfId = Clusters.byId(corpus.articles(), groupOf);
-        Map<Integer, List<Example>> groups = new LinkedHashMap<>();
-        for (Example example : corpus.counted()) {
-            Integer group = groupOfId.get(example.article().id());
-            if (group == null) {
-                throw new IllegalArgumentException(
-                        "article " + example.article().id() + " is not in the corpus");
-            }
-            groups.computeIfAbsent(group, first -> new ArrayList<>()).add(example);
+        List<List<Example>> parts =
+                Arrays.stream(total).<List<Example>>mapToObj(ArrayList::new).toList();
+        for (int r = 0; r < partOf.length; r++) {
+            parts.get(partOf[r]).add(rows.get(r));
         }
-        return groups;
+        return parts;
     }
 
-    private static List<List<Example>> shuffled(Map<Integer, List<Example>> groups, long seed) {
-        List<List<Example>> order = List.copyOf(groups.values());
-        return IntStream.range(0, order.size())
-                .boxed()
-                .sorted(Comparator.comparingLong(i -> Shingles.mix(seed * 0x9E3779B97F4A7C15L + i + 1)))
-                .map(order::get)
-                .collect(Collectors.toCollection(ArrayList::new));
+    private static int smallest(int[] filled, int[] total) {
+        int smallest = 0;
+        for (int p = 1; p < filled.length; p++) {
+            if (filled[p] < filled[smallest] || (filled[p] == filled[smallest] && total[p] < total[smallest])) {
+                smallest = p;
+            }
+        }
+        return smallest;
     }
 }

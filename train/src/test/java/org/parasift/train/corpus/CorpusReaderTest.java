@@ -164,11 +164,6 @@ public class CorpusReaderTest {
                         "duplicate paragraph",
                         "article,paragraph,label,text\nx,0,a,one\ny,0,a,two\nx,0,b,three\n",
                         ":4: paragraph 0 of article 'x' a second time (expected each paragraph once; first in line 2;"
-                                + " see CsvColumns.withParagraph)"),
-                Arguments.of(
-                        "gap in numbering",
-                        "article,paragraph,label,text\nx,0,a,one\nx,2,a,two\n",
-                        ":3: paragraph 2 of article 'x' (expected paragraph 1 before it: numbers from 0 without gaps;"
                                 + " see CsvColumns.withParagraph)"));
     }
 
@@ -221,6 +216,12 @@ public class CorpusReaderTest {
                         "one\n",
                         header + "a,0,spam,,one\na,1,spam,,two\n",
                         "/labels.csv:3: paragraph 1 of article a (expected at most 0, its last paragraph)"),
+                Arguments.of(
+                        "gap in numbering",
+                        "one\ntwo\n",
+                        header + "a,0,spam,,\na,2,spam,,\n",
+                        "/labels.csv:3: paragraph 2 of article 'a' (expected paragraph 1 before it: numbers from 0 without gaps;"
+                                + " see CsvColumns.withParagraph)"),
                 Arguments.of(
                         "too few rows",
                         "one\ntwo\n",

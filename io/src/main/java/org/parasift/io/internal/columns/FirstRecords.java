@@ -11,7 +11,7 @@ import org.parasift.io.internal.data.Field;
  *
  * @param hasTexts whether the records have texts of several words
  * @param hasLabels whether any has a label
- * @param isPlain whether the first record has one, the names are exact, and any labels recur
+ * @param isPlain whether the first record has one, the names are exact, and any labels recur or have no rival
  */
 record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain) {
     private static final int RECORDS = 50;
@@ -27,6 +27,9 @@ record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain) {
     private static FirstRecords read(DataReader reader, boolean labelled) throws IOException {
         ColumnProfile texts = new ColumnProfile("");
         ColumnProfile labels = new ColumnProfile("");
+        // A table of only these two columns leaves no choice, and among thousands of labels none recurs so soon.
+        boolean hasOtherColumns =
+                reader.header().map(header -> header.names().size() > 2).orElse(true);
         for (int i = 0; i < RECORDS; i++) {
             DataRecord record = ColumnSurvey.next(reader);
             if (record == null) {
@@ -35,7 +38,8 @@ record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain) {
             texts.add(record.text(Field.TEXT));
             labels.add(record.text(Field.LABEL));
             boolean allFilled = texts.filled() == i + 1;
-            if (allFilled && texts.isProse() && (!labelled || labels.isCategorical())) {
+            boolean isOnlyChoice = !hasOtherColumns && labels.filled() == RECORDS;
+            if (allFilled && texts.isProse() && (!labelled || labels.isCategorical() || isOnlyChoice)) {
                 return new FirstRecords(true, labelled, reader.notices().lines().isEmpty());
             }
         }

@@ -76,6 +76,7 @@ final class ArticleFields {
     private final RepeatedNames articles;
     private final RepeatedNames ids;
     private State state = State.UNKNOWN;
+    private Optional<Ambiguity> ambiguity = Optional.empty();
 
     /** Whether there is a number that may as well be a rank or row number, as {@code position} often is. */
     private boolean hasGenericNumber;
@@ -188,10 +189,12 @@ final class ArticleFields {
             enter(layout());
         }
         if (state == State.WATCHED) {
-            Optional<Field> field = ambiguousField();
-            state = field.isPresent() ? State.AMBIGUOUS : State.SEPARATE;
-            if (field.isPresent()) {
-                throw ambiguous(field.get());
+            ambiguity = ambiguousField()
+                    .map(field -> new Ambiguity(
+                            field, name(field), hasMostly(singleLines), resemblesParagraphs(), ambiguous(field)));
+            state = ambiguity.isPresent() && options.refusesAmbiguous() ? State.AMBIGUOUS : State.SEPARATE;
+            if (state == State.AMBIGUOUS) {
+                throw ambiguity.orElseThrow().refusal();
             }
         }
     }
@@ -217,9 +220,6 @@ final class ArticleFields {
 
     /** Returns the field by which the records so far may or may not be paragraphs, if any. */
     private Optional<Field> ambiguousField() {
-        if (!options.refusesAmbiguous()) {
-            return Optional.empty();
-        }
         // Long lines with one article's name may be its sections, or its versions. Texts of several lines
         // have their own context, so for them only the folds are at stake.
         boolean mayBeSections = namesOneArticle() && (isLabelled() || hasMostly(singleLines));
@@ -321,7 +321,14 @@ final class ArticleFields {
 
     /** Returns whether the file would be refused if it ended here. */
     boolean seemsAmbiguous() {
-        return state == State.WATCHED && ambiguousField().isPresent();
+        return state == State.WATCHED
+                && options.refusesAmbiguous()
+                && ambiguousField().isPresent();
+    }
+
+    /** Returns what the decision left unclear, if anything. */
+    Optional<Ambiguity> ambiguity() {
+        return ambiguity;
     }
 
     boolean isDecided() {

@@ -64,6 +64,7 @@ public final class ArticleRows {
         private final long line;
         private long size;
         private int last = -1;
+        private boolean hasGaps;
         private @Nullable MalformedDataException wrong;
 
         private Rows(String article, long line) {
@@ -79,6 +80,20 @@ public final class ArticleRows {
         /** {@return the line of the first row} */
         public long line() {
             return line;
+        }
+
+        /** {@return whether a paragraph is missing before the last one, which is an error unless gaps are allowed} */
+        public boolean hasGaps() {
+            return hasGaps;
+        }
+
+        /** {@return the number of rows whose paragraph directly follows that of another row} */
+        public int neighbours() {
+            int neighbours = 0;
+            for (int i = 1; i < paragraphs.size(); i++) {
+                neighbours += paragraphs.get(i).number == paragraphs.get(i - 1).number + 1 ? 1 : 0;
+            }
+            return neighbours;
         }
 
         /**
@@ -172,6 +187,7 @@ public final class ArticleRows {
         for (int i = 0; i < count && rows.wrong == null; i++) {
             rows.wrong = outOfOrder(rows, i, allowsGaps ? startAfterGaps(rows, i) : start);
         }
+        rows.hasGaps = count > 0 && rows.wrong == null && rows.last != start + count - 1;
         following = rows.last + 1;
         return rows;
     }

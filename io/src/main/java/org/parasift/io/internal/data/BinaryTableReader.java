@@ -31,6 +31,9 @@ final class BinaryTableReader extends DataReader {
     /** The reason why the first sheet without a text column has none. */
     private @Nullable MalformedDataException problem;
 
+    /** What the first ambiguous one of the finished sheets left unclear. */
+    private Optional<Ambiguity> earlierAmbiguity = Optional.empty();
+
     BinaryTableReader(TypedRows rows, RecordOptions options) throws IOException {
         super(new ByteWindow(InputStream.nullInputStream(), Optional.empty()), options, rows.notices);
         this.rows = rows;
@@ -51,6 +54,7 @@ final class BinaryTableReader extends DataReader {
             if (next == null) {
                 return null;
             }
+            earlierAmbiguity = ambiguity();
             table = next;
             record = table.sampler.next();
         }
@@ -75,6 +79,11 @@ final class BinaryTableReader extends DataReader {
     @Override
     public boolean inArticles() {
         return labelledParagraphs == null ? table.layout.inArticles() : labelledParagraphs;
+    }
+
+    @Override
+    public Optional<Ambiguity> ambiguity() {
+        return earlierAmbiguity.or(super::ambiguity);
     }
 
     @Override

@@ -137,6 +137,11 @@ public abstract class DataReader implements Closeable {
         return articles().isAmbiguous();
     }
 
+    /** {@return why the records may or may not be paragraphs, once that is decided, even if they are not refused} */
+    public Optional<Ambiguity> ambiguity() {
+        return articles().ambiguity();
+    }
+
     /** Returns the decision for the table that is being read. */
     ArticleFields articles() {
         return articles;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
@@ -37,6 +38,9 @@ final class DelimitedRow {
     private final boolean backslashes;
     private final long lines;
 
+    /** The cells that have been decoded. Every decoder that accepts a cell gives the same value. */
+    private final @Nullable String[] decoded;
+
     private DelimitedRow(byte[] bytes, long offset, int length, List<Cell> cells, boolean backslashes, long lines) {
         this.bytes = bytes;
         this.offset = offset;
@@ -44,6 +48,7 @@ final class DelimitedRow {
         this.cells = cells;
         this.backslashes = backslashes;
         this.lines = lines;
+        this.decoded = new String[cells.size()];
     }
 
     /**
@@ -55,7 +60,7 @@ final class DelimitedRow {
     static DelimitedRow take(ByteWindow window, int length, List<Cell> cells, boolean backslashes) {
         int start = window.start();
         int end = start + length;
-        boolean pair = window.raw(end, Math.min(end + 2, window.end())).equals("\r\n");
+        boolean pair = end + 1 < window.end() && window.bytes()[end] == '\r' && window.bytes()[end + 1] == '\n';
         byte[] bytes = Arrays.copyOfRange(window.bytes(), start, Math.min(end + (pair ? 2 : 1), window.end()));
         window.pass(start + bytes.length);
         return new DelimitedRow(
@@ -136,7 +141,12 @@ final class DelimitedRow {
     /** Decodes and unquotes a cell. */
     String cell(int index, TextDecoder decoder) {
         Cell cell = cells.get(index);
-        String value = decoder.decode(bytes, cell.from, cell.to, offset + cell.from);
+        String value = unquote(cell, decoder.decode(bytes, cell.from, cell.to, offset + cell.from));
+        decoded[index] = value;
+        return value;
+    }
+
+    private String unquote(Cell cell, String value) {
         if (!cell.quoted) {
             return value;
         }
@@ -150,7 +160,8 @@ final class DelimitedRow {
 
     /** Returns a cell without failing on malformed bytes or counting them. */
     String cell(int index) {
-        return cell(index, TextDecoder.replacing());
+        String value = decoded[index];
+        return value != null ? value : cell(index, TextDecoder.replacing());
     }
 
     /** Returns the value of such a {@link #cell(int) cell}. */

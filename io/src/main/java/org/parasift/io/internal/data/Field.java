@@ -4,7 +4,6 @@ import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +43,8 @@ public enum Field {
     /** The site that the article comes from. */
     SITE("site", "--site-column", "");
 
-    private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
+    /** The separators in a name, besides whitespace. */
+    private static final String SEPARATORS = "-_.#\uFEFF\u200B";
 
     private final String usual;
     private final String option;
@@ -90,10 +90,22 @@ public enum Field {
     static String plain(String name) {
         for (int i = 0; i < name.length(); i++) {
             if (name.charAt(i) < 'a' || name.charAt(i) > 'z') {
-                return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+                return withoutSeparators(name.toLowerCase(Locale.ROOT));
             }
         }
         return name;
+    }
+
+    private static String withoutSeparators(String name) {
+        StringBuilder kept = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean isLetter = c >= 'a' && c <= 'z';
+            if (isLetter || !(Character.isWhitespace(c) || Character.isSpaceChar(c) || SEPARATORS.indexOf(c) >= 0)) {
+                kept.append(c);
+            }
+        }
+        return kept.toString();
     }
 
     /** Describes two columns that match this field equally well. */

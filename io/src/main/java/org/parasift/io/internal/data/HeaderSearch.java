@@ -32,11 +32,11 @@ final class HeaderSearch {
             return false;
         }
         int known = fields.known(cells);
-        int own = known > 0 ? GUESSED + known : hasRequiredColumns(cells) ? GUESSED : 0;
         boolean names = count > 1 && cells.stream().allMatch(HeaderSearch::isName);
         // A single known name may be a value such as "text" in a table without a header.
         boolean possible = known > 1
                 || (known == 1 ? widest == 1 || (names && (afterBlank || count > widest)) : names && widest == 1);
+        int own = known > 0 ? GUESSED + known : (score < 0 || possible) && hasRequiredColumns(cells) ? GUESSED : 0;
         boolean belowTitle = filled == 1 && widest == 1 && count > 1 && (own >= score || score == GUESSED);
         boolean best = score < 0 || (possible && (own > score || (belowTitle && score > 0)));
         if (best) {

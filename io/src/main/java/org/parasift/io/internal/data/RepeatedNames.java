@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Counts how often the values of one field recur with different texts, as the name of an article does. Not thread-safe. */
-final class RepeatedNames {
+public final class RepeatedNames {
     /** A letter of a script that puts spaces between words. */
     private static final String LETTER = "[\\p{L}&&[^\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}]]";
 
@@ -55,7 +55,7 @@ final class RepeatedNames {
 
     /** Counts a record that has a text, by the value that it has in the field. */
     void add(String name, DataRecord record) {
-        if (MISSING.matcher(name.strip()).matches()) {
+        if (isMissing(name)) {
             beginsUnnamed |= rows == 0;
             unnamed++;
             return;
@@ -79,6 +79,11 @@ final class RepeatedNames {
                 consecutive += (numbers.contains(place - 1) ? 1 : 0) + (numbers.contains(place + 1) ? 1 : 0);
             }
         }
+    }
+
+    /** Returns whether a value is blank, or stands for a missing one. */
+    public static boolean isMissing(String name) {
+        return name.isEmpty() || MISSING.matcher(name.strip()).matches();
     }
 
     /** Returns whether two texts differ only in their numbers and in one short passage, as two fetches of a page do. */

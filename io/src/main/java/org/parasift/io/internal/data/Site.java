@@ -108,6 +108,14 @@ public final class Site {
                 .orElse("");
     }
 
+    /** Returns whether a field that is not {@linkplain NestedFields#mayNest nested} can name a site. */
+    public static boolean mayBeIn(String field) {
+        String plain = FieldNames.plain(field);
+        return plain.endsWith(SOURCE)
+                || NAMES.stream().anyMatch(plain::endsWith)
+                || ADDRESSES.stream().anyMatch(plain::endsWith);
+    }
+
     /** Returns whether an address starts with {@code http://} or {@code https://} and a host. */
     public static boolean isUrl(String address) {
         return URL.matcher(address).lookingAt();

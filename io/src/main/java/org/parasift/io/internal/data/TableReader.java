@@ -278,7 +278,7 @@ public final class TableReader extends DataReader {
     }
 
     private TableRow allColumns(DelimitedRow row, boolean valid) {
-        String source = skipped + row.source();
+        String source = skipped.isEmpty() ? row.source() : skipped + row.source();
         if (window.input().isTranscoded() && charset().canEncode()) {
             String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);

@@ -46,14 +46,11 @@ public record TableRow(
 
     /** Creates a row from the cells of a CSV or TSV file. */
     static TableRow ofWritten(Header header, List<String> written, String source) {
-        return new TableRow(
-                header,
-                written.stream().map(FormulaEscape::unescape).toList(),
-                written,
-                List.of(),
-                source,
-                -1,
-                Optional.empty());
+        List<String> cells = new ArrayList<>(written.size());
+        for (String cell : written) {
+            cells.add(FormulaEscape.unescape(cell));
+        }
+        return new TableRow(header, cells, written, List.of(), source, -1, Optional.empty());
     }
 
     /** Returns a copy with another {@link #source()}. */

@@ -16,6 +16,11 @@ public final class Title {
 
     private Title() {}
 
+    /** Returns whether a field that is not {@linkplain NestedFields#mayNest nested} can hold a title. */
+    public static boolean mayBeIn(String field) {
+        return NAMES.contains(FieldNames.plain(field));
+    }
+
     /** Returns the first title that is not blank among a record's values by field name, or an empty string. */
     public static String of(Map<String, String> fields) {
         return fields.entrySet().stream()

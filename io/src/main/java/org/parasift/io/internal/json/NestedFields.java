@@ -41,14 +41,18 @@ public final class NestedFields {
         return isMetadata(name) || name.equalsIgnoreCase(SOURCE);
     }
 
+    /** Returns whether a name is a path, or that of metadata, which may be a serialized object. */
+    public static boolean mayNest(String name) {
+        return name.indexOf('.') >= 0 || isMetadata(name);
+    }
+
     /** Returns whether a record certainly has no nested field: no object, no serialized one and no dotted name. */
     public static boolean isFlat(JsonNode record) {
         for (Map.Entry<String, JsonNode> member : record.properties()) {
             String name = member.getKey();
             JsonNode value = member.getValue();
             if (value.isObject()
-                    || name.indexOf('.') >= 0
-                    || isMetadata(name)
+                    || mayNest(name)
                     || (name.equalsIgnoreCase(SOURCE) && value.asText().indexOf('{') >= 0)) {
                 return false;
             }

@@ -32,7 +32,9 @@ public final class SerializedValues {
 
     /** Returns the list or object, or empty if the value is something else. */
     public static Optional<JsonNode> parse(String value) {
-        if (!LIST.matcher(value).lookingAt()) {
+        if (value.isEmpty()
+                || Character.isLetterOrDigit(value.charAt(0))
+                || !LIST.matcher(value).lookingAt()) {
             return Optional.empty();
         }
         try {

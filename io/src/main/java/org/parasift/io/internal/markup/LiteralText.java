@@ -1,12 +1,16 @@
 package org.parasift.io.internal.markup;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jsoup.parser.Tag;
 import org.parasift.classify.internal.text.html.MarkdownLiterals;
 
@@ -61,7 +65,7 @@ final class LiteralText {
      * @param html whether the value is HTML throughout, so that it has no Markdown and every element name is a tag
      */
     static String convert(String value, boolean html, UnaryOperator<String> conversion) {
-        if (value.chars().anyMatch(LiteralText::isPlaceholder)) {
+        if (hasPlaceholder(value)) {
             return conversion.apply(value);
         }
         LiteralText text = new LiteralText(value);
@@ -99,6 +103,10 @@ final class LiteralText {
         return text.startsWith("<!") || (name != null && Tag.isKnownTag(name.toLowerCase(Locale.ROOT)));
     }
 
+    private static boolean hasPlaceholder(String value) {
+        return IntStream.range(0, SPECIAL.length()).anyMatch(i -> value.indexOf(FIRST_PLACEHOLDER + i) >= 0);
+    }
+
     private static boolean isPlaceholder(int c) {
         return c >= FIRST_PLACEHOLDER && c < FIRST_PLACEHOLDER + SPECIAL.length();
     }
@@ -113,25 +121,35 @@ final class LiteralText {
     }
 
     private void markBrackets(boolean html) {
-        Set<String> opened = names("");
-        Set<String> closed = names("/");
-        for (Matcher bracket = BRACKET.matcher(value); bracket.find(); ) {
+        List<MatchResult> brackets = brackets();
+        Set<String> opened = new HashSet<>();
+        Set<String> closed = new HashSet<>();
+        for (MatchResult bracket : brackets) {
+            if (bracket.group(2) != null && !literal.get(bracket.start())) {
+                (bracket.group(1).isEmpty() ? opened : closed)
+                        .add(bracket.group(2).toLowerCase(Locale.ROOT));
+            }
+        }
+        for (MatchResult bracket : brackets) {
             if (bracket.group(2) == null || !isTag(bracket, html, opened, closed)) {
                 literal.set(bracket.start());
             }
         }
     }
 
-    /** Returns the names in all start tags, or with a slash, in all end tags. */
-    private Set<String> names(String slash) {
-        return BRACKET.matcher(value)
-                .results()
-                .filter(tag -> slash.equals(tag.group(1)) && !literal.get(tag.start()))
-                .map(tag -> tag.group(2).toLowerCase(Locale.ROOT))
-                .collect(Collectors.toSet());
+    /** Tries the pattern only where a bracket is; a search would try it at every character. */
+    private List<MatchResult> brackets() {
+        List<MatchResult> brackets = new ArrayList<>();
+        Matcher bracket = BRACKET.matcher(value);
+        for (int at = value.indexOf('<'); at >= 0; at = value.indexOf('<', at + 1)) {
+            if (bracket.region(at, value.length()).lookingAt()) {
+                brackets.add(bracket.toMatchResult());
+            }
+        }
+        return brackets;
     }
 
-    private boolean isTag(Matcher bracket, boolean html, Set<String> opened, Set<String> closed) {
+    private boolean isTag(MatchResult bracket, boolean html, Set<String> opened, Set<String> closed) {
         String name = bracket.group(2).toLowerCase(Locale.ROOT);
         String attributes = bracket.group(3);
         boolean known = Tag.isKnownTag(name) || (html && name.contains("-"));

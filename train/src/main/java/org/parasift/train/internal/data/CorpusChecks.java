@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -63,8 +64,9 @@ public final class CorpusChecks {
      */
     public static void requireLabels(Corpus corpus, Collection<String> known, String model, String consequence) {
         rejectSeveralLabels(corpus, known);
+        Set<String> names = new HashSet<>(known);
         for (Example row : corpus.counted()) {
-            if (!known.contains(row.label())) {
+            if (!names.contains(row.label())) {
                 throw new InputException(
                         corpus.file(),
                         row.line(),
@@ -99,12 +101,16 @@ public final class CorpusChecks {
 
     /** Rejects the first row that has several labels, unless a model knows the combination as one. */
     private static void rejectSeveralLabels(Corpus corpus, Collection<String> known) {
-        Set<String> checked = new HashSet<>(known);
         Predicate<String> several = SeveralLabels.among(Stream.concat(corpus.labels().stream(), known.stream())
                 .distinct()
                 .toList());
+        Set<String> combined = corpus.labels().stream().filter(several).collect(Collectors.toCollection(HashSet::new));
+        known.forEach(combined::remove);
+        if (combined.isEmpty()) {
+            return;
+        }
         for (Example row : corpus.counted()) {
-            if (checked.add(row.label()) && several.test(row.label())) {
+            if (combined.contains(row.label())) {
                 throw new InputException(
                         corpus.file(),
                         row.line(),

@@ -11,7 +11,7 @@ import org.parasift.train.internal.text.Clusters;
 
 /**
  * The groups of rows that confidence bounds and tests treat as independent: sites if the data names at least two,
- * otherwise articles. Near-duplicate articles share a unit.
+ * otherwise articles. Near-duplicate articles share a unit, and so do the texts of a group.
  *
  * @param name {@code "site"}, {@code "article"} or {@code "text"}
  * @param unitOf the unit number of each article, by article ID
@@ -28,13 +28,14 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
 
     /** Groups a corpus into units. If {@code sites} is false, results apply only to new articles from the same sites. */
     public static SamplingUnits of(Corpus corpus, boolean sites) {
-        int[] story =
-                corpus.standalone() ? Clusters.of(corpus.articles(), true) : ArticleGroups.byStory(corpus.articles());
+        int[] story = corpus.standalone()
+                ? ArticleGroups.byName(corpus.articles(), corpus.groups(), Clusters.of(corpus.articles(), true))
+                : ArticleGroups.byStory(corpus.articles());
         Set<String> named = corpus.examples().stream().map(Example::site).collect(Collectors.toSet());
         named.remove("");
         boolean bySite = sites && named.size() > 1;
         Map<String, Integer> unitOf = Clusters.byId(
-                corpus.articles(), bySite ? ArticleGroups.bySite(corpus.articles(), corpus.sites(), story) : story);
+                corpus.articles(), bySite ? ArticleGroups.byName(corpus.articles(), corpus.sites(), story) : story);
         return new SamplingUnits(bySite ? "site" : corpus.standalone() ? "text" : "article", unitOf);
     }
 

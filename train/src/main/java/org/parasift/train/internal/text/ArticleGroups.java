@@ -39,18 +39,21 @@ public final class ArticleGroups {
         return article.paragraphs().stream().map(article::text);
     }
 
-    /** Returns each article's site, given its name by article ID. Sites that share a cluster are merged. */
-    public static int[] bySite(List<Article> articles, Map<String, String> siteOf, int[] cluster) {
-        Map<String, Integer> firstOfSite = new HashMap<>();
-        Clusters sites = new Clusters(cluster.length);
+    /** Merges the clusters whose articles share a name, such as that of their site. The names are given by article ID. */
+    public static int[] byName(List<Article> articles, Map<String, String> nameOf, int[] cluster) {
+        if (nameOf.isEmpty()) {
+            return cluster;
+        }
+        Map<String, Integer> firstWithName = new HashMap<>();
+        Clusters merged = new Clusters(cluster.length);
         for (int a = 0; a < cluster.length; a++) {
-            sites.join(a, cluster[a]);
-            String site = siteOf.getOrDefault(articles.get(a).id(), "");
-            if (!site.isEmpty()) {
-                sites.join(a, firstOfSite.merge(site, a, Math::min));
+            merged.join(a, cluster[a]);
+            String name = nameOf.getOrDefault(articles.get(a).id(), "");
+            if (!name.isEmpty()) {
+                merged.join(a, firstWithName.merge(name, a, Math::min));
             }
         }
-        return sites.first();
+        return merged.first();
     }
 
     /** Returns the clusters of articles that share text, in their given order. */

@@ -35,7 +35,6 @@ public final class SeveralLabels {
     private static final Set<String> NULLS = Set.of("None", "nan", "NaN", "null", "NULL");
     private static final Pattern NESTED = Pattern.compile("\\[\\s*+(?:[\\[{]|\\(\\s*+['\"0-9])");
     private static final Pattern FLAG = Pattern.compile("(?i)[01](?:\\.0*+)?|true|false");
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FAST_TEXT_PREFIX = "__label__";
 
     /** Brackets around something that is neither quoted nor a number. */
@@ -54,6 +53,11 @@ public final class SeveralLabels {
     private static final Pattern STRONG = Pattern.compile("[;|#\\t\\r\\n]");
     private static final Pattern COMMON = Pattern.compile("[;|,]");
     private static final Pattern WEAK = Pattern.compile("[/+&]");
+
+    /** Loaded only if a label has an escape. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper();
+    }
 
     private SeveralLabels() {}
 
@@ -119,7 +123,7 @@ public final class SeveralLabels {
 
     /** Returns whether a cell is a list of objects, lists or tuples, whose elements are not labels. */
     public static boolean isNested(String cell) {
-        return NESTED.matcher(cell).lookingAt();
+        return cell.startsWith("[") && NESTED.matcher(cell).lookingAt();
     }
 
     /** Returns the number of flags in a cell such as {@code [0, 1, 1]}, or 0 for any other cell. */
@@ -168,7 +172,7 @@ public final class SeveralLabels {
 
     /** Returns the text between the brackets of a list. */
     private static Optional<String> listContents(String cell) {
-        Matcher list = cell.isEmpty() || "[{(c".indexOf(cell.charAt(0)) < 0 ? null : LIST.matcher(cell);
+        Matcher list = cell.isEmpty() || "]})".indexOf(cell.charAt(cell.length() - 1)) < 0 ? null : LIST.matcher(cell);
         return list != null && list.matches() ? Optional.of(matched(list)) : Optional.empty();
     }
 
@@ -178,7 +182,7 @@ public final class SeveralLabels {
             return matched(element);
         }
         try {
-            return JSON.readValue(element.group(), String.class);
+            return Json.MAPPER.readValue(element.group(), String.class);
         } catch (JsonProcessingException e) {
             return matched(element); // the backslash is not an escape of JSON, so it is part of the label
         }
@@ -194,10 +198,11 @@ public final class SeveralLabels {
     }
 
     private static Set<String> parts(Pattern separator, String label) {
-        return separator
-                .splitAsStream(label.toLowerCase(Locale.ROOT))
-                .map(String::strip)
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.toSet());
+        Set<String> parts = new HashSet<>();
+        for (String part : separator.split(label.toLowerCase(Locale.ROOT), -1)) {
+            parts.add(part.strip());
+        }
+        parts.remove("");
+        return parts;
     }
 }

@@ -35,7 +35,10 @@ public record ArticleSite(Supplier<String> publisher, Supplier<String> literal) 
     /** Returns the publisher, followed by a separator and the literal name if there is one and it differs. */
     public String format() {
         String literalName = literalName();
-        return literalName.isEmpty() || literalName.equals(name()) ? get() : get() + SEPARATOR + literalName;
+        String site = get();
+        return literalName.isEmpty() || literalName.equals(SiteNames.normalize(site))
+                ? site
+                : site + SEPARATOR + literalName;
     }
 
     private static String firstName(String site) {

@@ -1,0 +1,74 @@
+package org.parasift.train.corpus;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.Title;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.json.NestedFields;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+
+/**
+ * Finds the title and site of a file's records with the code that cleaning uses. That takes longer than parsing a record, so it
+ * runs only if a field can hold them. Not thread-safe.
+ */
+final class RowMetadata {
+    private static final Article NO_TEXT = ParagraphSplitter.split("", "");
+
+    private final String file;
+
+    /** The field names of the last record, which the next one usually has too. */
+    private List<String> names = List.of();
+
+    private boolean mayHaveTitle;
+    private boolean mayHaveSite;
+
+    RowMetadata(String file) {
+        this.file = file;
+    }
+
+    /** Returns the metadata of a record, given as a row, an object or both. Its id may be a URL. */
+    Example.Metadata of(String id, Optional<TableRow> row, Optional<JsonObject> json) {
+        Optional<JsonNode> object = json.map(JsonObject::metadata);
+        examine(names(row, object));
+        boolean isNested = object.isPresent() && (row.isPresent() || !NestedFields.isFlat(object.get()));
+        boolean withTitle = isNested || mayHaveTitle;
+        boolean withSite = isNested || mayHaveSite || (!id.isEmpty() && Site.isUrl(id));
+        if (!withTitle && !withSite) {
+            return Example.Metadata.NONE;
+        }
+        Origin origin = new Origin(file, "", Format.CSV, false, "", json)
+                .withRows(row.map(List::of).orElse(List.of()), List.of());
+        InputDocument.Text document = new InputDocument.Text(id, NO_TEXT, origin);
+        return new Example.Metadata(
+                withTitle ? document.title() : "",
+                withSite ? ArticleSite.of(document.templateSiteSupplier()).format() : "");
+    }
+
+    private static List<String> names(Optional<TableRow> row, Optional<JsonNode> json) {
+        List<String> columns = row.isPresent() ? row.get().header().names() : List.of();
+        if (json.isEmpty()) {
+            return columns;
+        }
+        List<String> names = new ArrayList<>(columns);
+        json.get().fieldNames().forEachRemaining(names::add);
+        return names;
+    }
+
+    private void examine(List<String> fields) {
+        if (!fields.equals(names)) {
+            names = fields;
+            boolean mayNest = fields.stream().anyMatch(NestedFields::mayNest);
+            mayHaveTitle = mayNest || fields.stream().anyMatch(Title::mayBeIn);
+            mayHaveSite = mayNest || fields.stream().anyMatch(Site::mayBeIn);
+        }
+    }
+}
