@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.LabelCounts;
 
 /**
  * Counts the decisions of a policy on labelled rows. The rows with a label to remove count as spam.
@@ -87,7 +87,7 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
 
     /** {@return the fraction of spam that is dropped} */
     public double recall() {
-        return ConfusionMatrix.ratio(droppedSpam, spam);
+        return LabelCounts.ratio(droppedSpam, spam);
     }
 
     /** {@return the fraction of dropped rows that are spam, or 1 if nothing is dropped} */
@@ -97,11 +97,11 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
 
     /** {@return the harmonic mean of spam precision and recall} */
     public double f1() {
-        return ConfusionMatrix.ratio(2 * droppedSpam, dropped + spam);
+        return LabelCounts.ratio(2 * droppedSpam, dropped + spam);
     }
 
     /** {@return the fraction of rows marked for review} */
     public double reviewedShare() {
-        return ConfusionMatrix.ratio(reviewed, spam + rest);
+        return LabelCounts.ratio(reviewed, spam + rest);
     }
 }

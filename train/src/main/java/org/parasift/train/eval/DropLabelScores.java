@@ -8,6 +8,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.metrics.FloatList;
 
 /**
  * Computes the metrics of cleaning for labels with any names. The labels to remove count as spam, and the others as
@@ -33,7 +34,9 @@ record DropLabelScores(List<String> labels, List<String> dropLabels, long seed) 
         List<Prediction> decided = predictions.stream()
                 .map(row -> row.withDecidedLabel(labels, policy))
                 .toList();
-        Scores scores = decided.equals(predictions) ? ofLabels : Scores.of(labels, decided, seed, intervals);
+        boolean agree = predictions.stream()
+                .allMatch(row -> row.withDecidedLabel(labels, policy).label().equals(row.label()));
+        Scores scores = agree ? ofLabels : Scores.of(labels, decided, seed, intervals);
         boolean dropsSpam = dropLabels.contains(Baselines.SPAM);
         return dropsSpam ? scores : withKept(scores, decided, intervals);
     }
@@ -65,18 +68,19 @@ record DropLabelScores(List<String> labels, List<String> dropLabels, long seed) 
 
     /** Scores predictions under the labels {@code on-topic} and {@code spam}. */
     private Scores asSpam(List<Prediction> predictions, Predicate<Prediction> predictsSpam, Intervals intervals) {
+        int[] removed = dropLabels.stream().mapToInt(labels::indexOf).toArray();
         List<Prediction> renamed = predictions.stream()
-                .map(row -> renamed(row, predictsSpam.test(row)))
+                .map(row -> renamed(row, removed, predictsSpam.test(row)))
                 .toList();
         return Scores.of(List.of(ON_TOPIC, Baselines.SPAM), renamed, seed, intervals);
     }
 
-    private Prediction renamed(Prediction row, boolean predictsSpam) {
-        double spam = Math.min(
-                1,
-                dropLabels.stream()
-                        .mapToDouble(label -> row.probabilities().get(labels.indexOf(label)))
-                        .sum());
+    private Prediction renamed(Prediction row, int[] removed, boolean predictsSpam) {
+        double sum = 0;
+        for (int label : removed) {
+            sum += FloatList.get(row.probabilities(), label);
+        }
+        double spam = Math.min(1, sum);
         Example actual = row.example();
         return new Prediction(
                 actual.withLabel(name(dropLabels.contains(actual.label())), actual.kind(), actual.sure()),

@@ -1,16 +1,20 @@
 package org.parasift.train.eval;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.metrics.FloatList;
+import org.parasift.train.internal.metrics.LabelIndex;
 
 /**
  * The output of a classifier or baseline for a labelled row. The classifier's decision rules can override its thresholds, for
@@ -88,15 +92,17 @@ public record Prediction(
      * @return one prediction per row, in order
      */
     public static List<Prediction> ofRule(List<String> labels, List<Example> rows, Function<Example, String> rule) {
-        List<List<Double>> certain = labels.stream()
-                .map(label -> List.copyOf(labels.stream()
-                        .map(each -> each.equals(label) ? 1.0 : 0.0)
-                        .toList()))
-                .toList();
+        LabelIndex index = new LabelIndex(labels);
+        Map<String, List<Double>> certain = new HashMap<>();
+        Function<String, List<Double>> oneHot = label -> {
+            float[] probabilities = new float[labels.size()];
+            probabilities[index.of(label)] = 1;
+            return FloatList.of(probabilities);
+        };
         return rows.stream()
                 .map(row -> {
                     String label = rule.apply(row);
-                    return new Prediction(row, label, certain.get(labels.indexOf(label)));
+                    return new Prediction(row, label, certain.computeIfAbsent(label, oneHot));
                 })
                 .toList();
     }
@@ -109,9 +115,16 @@ public record Prediction(
         return new Prediction(
                 example,
                 verdict.label(),
-                labels.stream().map(verdict::probability).toList(),
+                FloatList.compact(inOrder(verdict.probabilities(), labels)),
                 fixed || override > 0 ? actual : Decision.KEEP,
                 fixed || override < 0 ? actual : Decision.DROP);
+    }
+
+    /** Looking up each label takes quadratic time, so it is done only if the orders differ. */
+    private static double[] inOrder(Probabilities probabilities, List<String> labels) {
+        return probabilities.labels().equals(labels)
+                ? probabilities.toArray()
+                : labels.stream().mapToDouble(probabilities::of).toArray();
     }
 
     /** {@return whether the predicted label differs from the actual one} */
@@ -139,7 +152,7 @@ public record Prediction(
      *
      * @param labels the order of the probabilities
      * @param policy the thresholds
-     * @return a copy, or this prediction unless the labels are the policy's drop label and one other
+     * @return a prediction with that label, or this one unless the labels are the policy's drop label and one other
      */
     public Prediction withDecidedLabel(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
@@ -147,7 +160,9 @@ public record Prediction(
             return this;
         }
         String decided = labels.get(decision(labels, policy) == Decision.DROP ? drop : 1 - drop);
-        return new Prediction(example, decided, probabilities, mildestAllowed, harshestAllowed);
+        return decided.equals(label)
+                ? this
+                : new Prediction(example, decided, probabilities, mildestAllowed, harshestAllowed);
     }
 
     /** Returns both labels and the start of the text, such as {@code predicted spam, actual on-topic: 'Read more'}. */

@@ -1,15 +1,18 @@
 package org.parasift.train.eval;
 
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.parasift.classify.Decision;
-import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.LabelCounts;
+import org.parasift.train.internal.metrics.Metrics;
 import org.parasift.train.internal.metrics.PredictionTable;
-import org.parasift.train.internal.metrics.WeightedMetrics;
 import org.parasift.train.internal.text.LabelTable;
 
 /**
@@ -27,7 +30,7 @@ import org.parasift.train.internal.text.LabelTable;
  * @param macroF1 the mean F1 of the labels that occur or are predicted
  * @param perLabel the metrics of each label
  * @param perKind the recall of each kind; rows without a kind are omitted
- * @param confusion counts by actual label, then by predicted label
+ * @param confusion counts by actual label, then by predicted label; with more than 200 labels, counts of 0 are omitted
  * @param averagePrecision the area under the precision-recall curve
  * @param brier the mean squared error of the probabilities
  * @param ece the expected calibration error over ten bins of equal width
@@ -50,6 +53,9 @@ public record Scores(
         double kept,
         double recallAtKept,
         SortedMap<String, Interval> intervals) {
+    /** With more labels, nearly all cells of the confusion matrix are 0. */
+    private static final int MAX_LABELS_WITH_ZEROS = 200;
+
     /**
      * The metrics of one label.
      *
@@ -134,34 +140,27 @@ public record Scores(
                 .toList();
         PredictionTable rows =
                 new PredictionTable(labels, given, row -> row.article().id());
-        WeightedMetrics figures = new WeightedMetrics(rows);
-        double[] once = figures.once();
-        ConfusionMatrix confusion = figures.confusion(once);
+        Metrics metrics = new Metrics(rows);
+        LabelCounts counts = metrics.counts;
         TreeMap<String, PerLabel> perLabel = new TreeMap<>();
         for (int l = 0; l < labels.size(); l++) {
             perLabel.put(
                     labels.get(l),
-                    new PerLabel(confusion.precision(l), confusion.recall(l), confusion.f1(l), confusion.support(l)));
+                    new PerLabel(counts.precision(l), counts.recall(l), counts.f1(l), counts.support(l)));
         }
-        TreeMap<String, Interval> ranges = new TreeMap<>();
-        intervals
-                .of(rows, figures, seed)
-                .forEach((name, range) -> ranges.put(name, new Interval(range.low(), range.high())));
         return new Scores(
                 labels,
-                confusion.accuracy(),
-                confusion.macroF1(),
+                counts.accuracy(),
+                counts.macroF1(),
                 perLabel,
                 perKind(predictions),
-                named(labels, confusion),
-                figures.averagePrecision(once, confusion),
-                brier(rows),
-                figures.calibrationError(once),
-                rows.spam < 0 ? 1 : confusion.kept(rows.spam),
-                rows.spam < 0
-                        ? 0
-                        : figures.keeping(WeightedMetrics.KEEP, once, confusion).recall(),
-                ranges);
+                confusion(rows),
+                metrics.averagePrecision.value(),
+                metrics.brier(),
+                metrics.calibrationError(),
+                metrics.kept(),
+                metrics.recallAtKept(),
+                intervals.of(metrics, seed));
     }
 
     /** Returns a table with the precision, recall, F1 and support of each label, the accuracy and the macro average. */
@@ -177,8 +176,15 @@ public record Scores(
 
     /** Averages over the same labels as the macro F1: those that occur or are predicted. */
     private double mean(ToDoubleFunction<PerLabel> metric) {
+        Set<String> occurring = new HashSet<>();
+        confusion.forEach((actual, row) -> row.forEach((predicted, count) -> {
+            if (count > 0) {
+                occurring.add(actual);
+                occurring.add(predicted);
+            }
+        }));
         return labels.stream()
-                .filter(label -> labels.stream().anyMatch(other -> count(label, other) + count(other, label) > 0))
+                .filter(occurring::contains)
                 .map(this::label)
                 .mapToDouble(metric)
                 .average()
@@ -188,35 +194,39 @@ public record Scores(
     private static SortedMap<String, PerKind> perKind(List<Prediction> predictions) {
         Map<String, int[]> rightAndWrong = new HashMap<>();
         for (Prediction row : predictions) {
-            rightAndWrong.computeIfAbsent(row.example().kind(), first -> new int[2])[row.isWrong() ? 1 : 0]++;
+            if (!row.example().kind().isEmpty()) {
+                rightAndWrong.computeIfAbsent(row.example().kind(), first -> new int[2])[row.isWrong() ? 1 : 0]++;
+            }
         }
-        rightAndWrong.remove("");
         TreeMap<String, PerKind> perKind = new TreeMap<>();
         rightAndWrong.forEach((kind, rows) ->
                 perKind.put(kind, new PerKind((double) rows[0] / (rows[0] + rows[1]), rows[0] + rows[1])));
         return perKind;
     }
 
-    private static SortedMap<String, SortedMap<String, Long>> named(List<String> labels, ConfusionMatrix confusion) {
-        TreeMap<String, SortedMap<String, Long>> named = new TreeMap<>();
-        for (int truth = 0; truth < labels.size(); truth++) {
-            TreeMap<String, Long> row = new TreeMap<>();
-            for (int given = 0; given < labels.size(); given++) {
-                row.put(labels.get(given), confusion.count(truth, given));
+    private static SortedMap<String, SortedMap<String, Long>> confusion(PredictionTable rows) {
+        List<String> labels = rows.labels;
+        int[] byActual = PredictionTable.sortedBy(rows.truth, labels.size());
+        TreeMap<String, SortedMap<String, Long>> confusion = new TreeMap<>();
+        long[] counts = new long[labels.size()];
+        int next = 0;
+        for (int actual = 0; actual < labels.size(); actual++) {
+            Arrays.fill(counts, 0);
+            for (; next < byActual.length && rows.truth[byActual[next]] == actual; next++) {
+                counts[rows.given[byActual[next]]]++;
             }
-            named.put(labels.get(truth), row);
+            confusion.put(labels.get(actual), named(labels, counts));
         }
-        return named;
+        return confusion;
     }
 
-    private static double brier(PredictionTable rows) {
-        double sum = 0;
-        for (int i = 0; i < rows.rows; i++) {
-            for (int l = 0; l < rows.probability.length; l++) {
-                double error = rows.probability[l][i] - (l == rows.truth[i] ? 1 : 0);
-                sum += error * error;
+    private static SortedMap<String, Long> named(List<String> labels, long[] counts) {
+        TreeMap<String, Long> named = new TreeMap<>();
+        for (int label = 0; label < counts.length; label++) {
+            if (counts[label] > 0 || counts.length <= MAX_LABELS_WITH_ZEROS) {
+                named.put(labels.get(label), counts[label]);
             }
         }
-        return rows.rows == 0 ? 0 : sum / rows.rows / rows.probability.length;
+        return named;
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
@@ -15,8 +16,10 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.metrics.Bootstrap;
 import org.parasift.train.internal.metrics.ExactBounds;
+import org.parasift.train.internal.metrics.LabelCounts;
+import org.parasift.train.internal.metrics.Metrics;
 import org.parasift.train.internal.metrics.PredictionTable;
-import org.parasift.train.internal.metrics.WeightedMetrics;
+import org.parasift.train.internal.metrics.Range;
 
 /**
  * The agreement between two sets of labels for the same paragraphs.
@@ -120,20 +123,20 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                 pairs.stream()
                         .map(pair -> new Prediction(pair.first, pair.second.label(), unknown))
                         .toList());
-        WeightedMetrics answers = new WeightedMetrics(table);
+        Metrics answers = new Metrics(table);
         boolean several = labels.size() > 1;
         Scores.Interval interval = Scores.Interval.UNKNOWN;
         if (several && table.articles >= MIN_ARTICLES) {
+            Function<double[], LabelCounts> counts = LabelCounts.weighted(table);
             Bootstrap drawn = new Bootstrap(table.articles, ROUNDS, seed, weight ->
-                    new double[] {answers.confusion(weight).kappa()});
-            ExactBounds.Range exact = new ExactBounds(table, answers.confusion(answers.once())).kappa();
-            ExactBounds.Range range = exact.union(new ExactBounds.Range(drawn.low(0), drawn.high(0)));
+                    new double[] {counts.apply(weight).kappa()});
+            Range range = new ExactBounds(answers).kappa().union(drawn.range(0));
             interval = new Scores.Interval(range.low(), range.high());
         }
         return new Kappa(
                 pairs.size(),
                 (int) pairs.stream().filter(Pair::isEqual).count(),
-                several ? Optional.of(answers.confusion(answers.once()).kappa()) : Optional.empty(),
+                several ? Optional.of(answers.counts.kappa()) : Optional.empty(),
                 interval);
     }
 }

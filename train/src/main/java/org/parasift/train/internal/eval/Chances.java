@@ -45,7 +45,7 @@ public final class Chances {
         this.rows = rows;
         for (int i = 0; i < rows.rows; i++) {
             for (int l = 0; l < rows.labels.size(); l++) {
-                Chance chance = new Chance(rows.probability[l][i], rows.truth[i] == l, rows.article[i]);
+                Chance chance = new Chance(rows.probability(i, l), rows.truth[i] == l, rows.article[i]);
                 if (rows.spam < 0 || l == rows.spam) {
                     pairs.add(chance);
                 }

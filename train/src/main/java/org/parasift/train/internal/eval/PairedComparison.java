@@ -1,28 +1,32 @@
 package org.parasift.train.internal.eval;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.metrics.AveragePrecision;
 import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.metrics.Bootstrap;
-import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.Jackknife;
+import org.parasift.train.internal.metrics.LabelCounts;
+import org.parasift.train.internal.metrics.Metrics;
 import org.parasift.train.internal.metrics.PermutationTest;
 import org.parasift.train.internal.metrics.PredictionTable;
-import org.parasift.train.internal.metrics.WeightedMetrics;
+import org.parasift.train.internal.metrics.Range;
 
 /**
- * Compares two models on the same rows. One is better only if the 95% paired bootstrap interval of the F1 difference
- * excludes 0 and a permutation test gives p &lt; 0.05. Both resample whole sampling units. McNemar's test is reported
+ * Compares two models on the same rows. One is better only if the 95% interval of the F1 difference
+ * excludes 0 and a permutation test gives p &lt; 0.05. The interval comes from a paired bootstrap, or from the jackknife
+ * for large data. All of them treat a sampling unit as a whole. McNemar's test is reported
  * but not used, because it assumes independent rows.
  *
  * @param rows the number of rows
@@ -99,36 +103,76 @@ public record PairedComparison(
             }
         }
         PredictionTable rows = Predictions.table(labels, a, units::of);
-        WeightedMetrics first = new WeightedMetrics(rows);
-        WeightedMetrics second = new WeightedMetrics(Predictions.table(labels, b, units::of));
-        ToDoubleFunction<ConfusionMatrix> f1 = counts -> rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
-        BiFunction<WeightedMetrics, double[], double[]> figures = (model, weight) -> {
-            ConfusionMatrix counts = model.confusion(weight);
-            return new double[] {f1.applyAsDouble(counts), model.averagePrecision(weight, counts)};
-        };
-        Bootstrap bootstrap = new Bootstrap(rows.articles, ROUNDS, seed, weight -> {
-            double[] before = figures.apply(first, weight);
-            double[] after = figures.apply(second, weight);
-            return new double[] {after[0] - before[0], after[1] - before[1]};
-        });
-        double chance = PermutationTest.probability(rows.articles, seed, swapped -> {
-            double[] own = Arrays.stream(swapped).map(one -> 1 - one).toArray();
-            return f1.applyAsDouble(second.confusion(own).plus(first.confusion(swapped)))
-                    - f1.applyAsDouble(first.confusion(own).plus(second.confusion(swapped)));
-        });
-        double[] ofA = figures.apply(first, first.once());
-        double[] ofB = figures.apply(second, second.once());
+        Metrics first = new Metrics(rows);
+        Metrics second = new Metrics(Predictions.table(labels, b, units::of));
+        List<Range> ranges = Jackknife.suits(rows) ? byJackknife(first, second) : byBootstrap(first, second, seed);
         return new PairedComparison(
                 a.size(),
                 Example.byArticle(Predictions.examples(a)).size(),
                 rows.spam < 0 ? "macro F1" : "F1 of " + Baselines.SPAM,
-                new Difference(ofA[0], ofB[0], new Scores.Interval(bootstrap.low(0), bootstrap.high(0))),
-                new Difference(ofA[1], ofB[1], new Scores.Interval(bootstrap.low(1), bootstrap.high(1))),
+                difference(f1(rows, first.counts), f1(rows, second.counts), ranges.get(0)),
+                difference(first.averagePrecision.value(), second.averagePrecision.value(), ranges.get(1)),
                 onlyA,
                 onlyB,
                 Binomial.mcNemar(onlyA, onlyB),
                 new Units(units.name(), rows.articles, units.count(differing)),
-                chance);
+                permutationTest(rows, second.rows, seed));
+    }
+
+    private static double f1(PredictionTable rows, LabelCounts counts) {
+        return rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
+    }
+
+    private static Difference difference(double a, double b, Range range) {
+        return new Difference(a, b, new Scores.Interval(range.low(), range.high()));
+    }
+
+    /** Returns the intervals of the differences in F1 and in average precision. */
+    private static List<Range> byBootstrap(Metrics a, Metrics b, long seed) {
+        Function<double[], LabelCounts> countsOfA = LabelCounts.weighted(a.rows);
+        Function<double[], LabelCounts> countsOfB = LabelCounts.weighted(b.rows);
+        ToDoubleFunction<double[]> precisionOfA = AveragePrecision.weighted(a.rows);
+        ToDoubleFunction<double[]> precisionOfB = AveragePrecision.weighted(b.rows);
+        Bootstrap bootstrap = new Bootstrap(a.rows.articles, ROUNDS, seed, weight -> new double[] {
+            f1(b.rows, countsOfB.apply(weight)) - f1(a.rows, countsOfA.apply(weight)),
+            precisionOfB.applyAsDouble(weight) - precisionOfA.applyAsDouble(weight)
+        });
+        return List.of(bootstrap.range(0), bootstrap.range(1));
+    }
+
+    /** Returns the same intervals as {@link #byBootstrap}. */
+    private static List<Range> byJackknife(Metrics a, Metrics b) {
+        return List.of(
+                Jackknife.interval(
+                        a.rows, f1(b.rows, b.counts) - f1(a.rows, a.counts), minus(f1Effects(b), f1Effects(a))),
+                Jackknife.interval(
+                        a.rows,
+                        b.averagePrecision.value() - a.averagePrecision.value(),
+                        minus(b.averagePrecision.effects(), a.averagePrecision.effects())));
+    }
+
+    private static double[] f1Effects(Metrics of) {
+        return of.rows.spam < 0 ? of.counts.macroF1Effects(of.rows) : of.counts.f1Effects(of.rows, of.rows.spam);
+    }
+
+    private static double[] minus(double[] values, double[] subtracted) {
+        double[] differences = new double[values.length];
+        for (int i = 0; i < values.length; i++) {
+            differences[i] = values[i] - subtracted[i];
+        }
+        return differences;
+    }
+
+    private static double permutationTest(PredictionTable a, PredictionTable b, long seed) {
+        Function<double[], LabelCounts> first = LabelCounts.weighted(a);
+        Function<double[], LabelCounts> second = LabelCounts.weighted(b);
+        double[] ones = new double[a.articles];
+        Arrays.fill(ones, 1);
+        return PermutationTest.probability(a.articles, seed, swapped -> {
+            double[] own = minus(ones, swapped);
+            return f1(a, second.apply(own).plus(first.apply(swapped)))
+                    - f1(a, first.apply(own).plus(second.apply(swapped)));
+        });
     }
 
     /** Returns whether one model is significantly better. */
@@ -182,17 +226,17 @@ public record PairedComparison(
 
     /** Returns the result as JSON with a stable key order. */
     public ObjectNode toJson() {
-        ObjectNode json = new ObjectMapper().createObjectNode();
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("rows", rows).put("articles", articles).put("f1Name", f1Name);
-        difference(json.putObject("f1"), f1);
-        difference(json.putObject("averagePrecision"), averagePrecision);
+        add(json.putObject("f1"), f1);
+        add(json.putObject("averagePrecision"), averagePrecision);
         json.put("onlyA", onlyA).put("onlyB", onlyB).put("mcNemar", mcNemar);
         json.put("unit", units.name).put("units", units.all).put("unitsDiffering", units.differing);
         json.put("chance", chance);
         return json.put("sentence", sentence("A", "B"));
     }
 
-    private static void difference(ObjectNode json, Difference difference) {
+    private static void add(ObjectNode json, Difference difference) {
         json.put("a", difference.a()).put("b", difference.b()).put("difference", difference.value());
         json.putArray("interval95").add(difference.interval.low()).add(difference.interval.high());
     }

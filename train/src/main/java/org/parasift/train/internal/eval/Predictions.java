@@ -17,10 +17,10 @@ import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.metrics.AveragePrecision;
 import org.parasift.train.internal.metrics.Baselines;
-import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.Metrics;
 import org.parasift.train.internal.metrics.PredictionTable;
-import org.parasift.train.internal.metrics.WeightedMetrics;
 
 /** Creates and converts lists of predictions. */
 public final class Predictions {
@@ -86,14 +86,11 @@ public final class Predictions {
      * @param labels all labels, sorted, in the order of the probabilities
      */
     public static SortedMap<String, Double> averagePrecisions(List<String> labels, List<Prediction> predictions) {
-        PredictionTable rows = table(labels, predictions);
-        WeightedMetrics figures = new WeightedMetrics(rows);
-        double[] once = figures.once();
-        ConfusionMatrix confusion = figures.confusion(once);
+        AveragePrecision values = new Metrics(table(labels, predictions)).averagePrecision;
         SortedMap<String, Double> byLabel = new TreeMap<>();
         for (int l = 0; l < labels.size(); l++) {
-            if (confusion.support(l) > 0 && (rows.spam < 0 || l == rows.spam)) {
-                byLabel.put(labels.get(l), figures.averagePrecision(l, once, confusion));
+            if (!Double.isNaN(values.of(l))) {
+                byLabel.put(labels.get(l), values.of(l));
             }
         }
         return byLabel;

@@ -1,6 +1,5 @@
 package org.parasift.train.internal.eval;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
@@ -52,7 +51,7 @@ public final class ScoresJson {
 
     /** Formats all metrics, without row counts. */
     static ObjectNode of(Scores of) {
-        ObjectNode json = new ObjectMapper().createObjectNode();
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
         of.labels().forEach(json.putArray("labels")::add);
         json.put("accuracy", round(of.accuracy()));
         json.put("macroF1", round(of.macroF1()));

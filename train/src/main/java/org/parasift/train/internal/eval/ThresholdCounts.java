@@ -41,7 +41,7 @@ final class ThresholdCounts {
     }
 
     private boolean isFrom(int t, int row) {
-        return rows.droppable[row] && rows.probability[rows.spam][row] >= thresholds[t];
+        return rows.droppable[row] && rows.probability(row, rows.spam) >= thresholds[t];
     }
 
     /** Returns the number of spam rows. */

@@ -3,7 +3,6 @@ package org.parasift.train.internal.metrics;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -19,31 +18,15 @@ public final class Bootstrap {
 
     /** @param figures computes a fixed number of metrics from the draw count of each article; called from several threads */
     public Bootstrap(int articles, int rounds, long seed, Function<double[], double[]> figures) {
-        this(articles, article -> article, articles, rounds, seed, figures);
-    }
-
-    /**
-     * Makes the same draws, counted by groups of articles that are equivalent for the metrics.
-     *
-     * @param groupOf the group of each article, from 0 to {@code groups} - 1
-     * @param figures computes one round's metrics from the number of draws in each group
-     */
-    public Bootstrap(
-            int articles,
-            IntUnaryOperator groupOf,
-            int groups,
-            int rounds,
-            long seed,
-            Function<double[], double[]> figures) {
         double[][] byRound = new double[rounds][];
         SplittableRandom random = new SplittableRandom(seed);
-        int[] counts = new int[groups];
-        double[][] weights = new double[AT_ONCE][groups];
+        int[] counts = new int[articles];
+        double[][] weights = new double[AT_ONCE][articles];
         for (int from = 0; from < rounds; from += AT_ONCE) {
             int first = from;
             int some = Math.min(AT_ONCE, rounds - from);
             for (int round = 0; round < some; round++) {
-                draw(random, articles, groupOf, counts, weights[round]);
+                draw(random, counts, weights[round]);
             }
             IntStream.range(0, some)
                     .parallel()
@@ -58,15 +41,19 @@ public final class Bootstrap {
                         .toArray());
     }
 
-    private static void draw(
-            SplittableRandom random, int articles, IntUnaryOperator groupOf, int[] counts, double[] weight) {
-        for (int i = 0; i < articles; i++) {
-            counts[groupOf.applyAsInt(random.nextInt(articles))]++;
+    private static void draw(SplittableRandom random, int[] counts, double[] weight) {
+        for (int i = 0; i < counts.length; i++) {
+            counts[random.nextInt(counts.length)]++;
         }
-        for (int group = 0; group < counts.length; group++) {
-            weight[group] = counts[group];
-            counts[group] = 0;
+        for (int article = 0; article < counts.length; article++) {
+            weight[article] = counts[article];
+            counts[article] = 0;
         }
+    }
+
+    /** Returns a metric's 95% interval. */
+    public Range range(int figure) {
+        return new Range(low(figure), high(figure));
     }
 
     /** Returns the lower end of a metric's 95% interval. */

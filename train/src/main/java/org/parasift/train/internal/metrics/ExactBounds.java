@@ -1,12 +1,12 @@
 package org.parasift.train.internal.metrics;
 
 import java.util.Arrays;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * The ranges that the 95% intervals of metrics must cover, from exact binomial (Clopper-Pearson) bounds. The bootstrap
- * only repeats errors that it has seen, so its interval is too narrow if there are few, and has no width if there are none.
+ * and the jackknife only repeat errors that they have seen, so their intervals are too narrow if there are few, and have
+ * no width if there are none.
  *
  * <p>Two bounds apply to a proportion:
  *
@@ -20,29 +20,22 @@ import java.util.stream.IntStream;
  *
  * <p>Both hold in the same way for scores near 0.
  */
-public final class ExactBounds {
+public final class ExactBounds implements Bounds {
     /** The confidence of each end of a two-sided 95% interval. */
     private static final double ONE_SIDED = 0.975;
 
-    /** The bootstrap suffices if this many articles have a success, and this many a failure. */
+    /** The other methods suffice if this many articles have a success, and this many a failure. */
     private static final int ENOUGH_ARTICLES = 10;
 
-    /** The values from {@code low} to {@code high}. */
-    public record Range(double low, double high) {
-        /** Returns the smallest range that contains both. */
-        public Range union(Range other) {
-            return new Range(Math.min(low, other.low), Math.max(high, other.high));
-        }
-    }
-
+    private final Metrics metrics;
     private final PredictionTable rows;
-    private final ConfusionMatrix confusion;
+    private final LabelCounts counts;
     private final Range[] f1;
 
-    /** Takes the predictions and their confusion matrix. */
-    public ExactBounds(PredictionTable rows, ConfusionMatrix confusion) {
-        this.rows = rows;
-        this.confusion = confusion;
+    public ExactBounds(Metrics metrics) {
+        this.metrics = metrics;
+        this.rows = metrics.rows;
+        this.counts = metrics.counts;
         this.f1 = new Range[rows.labels.size()];
         Arrays.setAll(f1, this::computeF1);
     }
@@ -53,15 +46,17 @@ public final class ExactBounds {
         return new Range(Math.min(score, perfect), Math.max(score, 1 - perfect));
     }
 
+    @Override
     public Range accuracy() {
-        return proportion(row -> true, this::isCorrect);
+        return of(metrics.proportions.accuracy);
     }
 
-    /** Returns the range of on-topic recall. */
+    @Override
     public Range kept() {
-        return proportion(row -> rows.truth[row] != rows.spam, this::isCorrect);
+        return of(metrics.proportions.kept);
     }
 
+    @Override
     public Range f1(int label) {
         return f1[label];
     }
@@ -70,15 +65,16 @@ public final class ExactBounds {
      * Combines the labels' distances to their bounds as those of independent errors, with twice the variance, because
      * an error counts for two labels. The result is at most their mean.
      */
+    @Override
     public Range macroF1() {
-        int[] labels = IntStream.range(0, f1.length).filter(confusion::occurs).toArray();
+        int[] labels = IntStream.range(0, f1.length).filter(counts::occurs).toArray();
         double below = combine(Arrays.stream(labels)
-                .mapToDouble(l -> confusion.f1(l) - f1[l].low())
+                .mapToDouble(l -> counts.f1(l) - f1[l].low())
                 .toArray());
         double above = combine(Arrays.stream(labels)
-                .mapToDouble(l -> f1[l].high() - confusion.f1(l))
+                .mapToDouble(l -> f1[l].high() - counts.f1(l))
                 .toArray());
-        double score = confusion.macroF1();
+        double score = counts.macroF1();
         return new Range(Math.max(0, score - below), Math.min(1, score + above))
                 .union(ofArticles(score, rows.articles));
     }
@@ -86,62 +82,42 @@ public final class ExactBounds {
     /** Converts the range of the observed agreement to Cohen's kappa, at the observed chance agreement. */
     public Range kappa() {
         Range observed = accuracy();
-        return new Range(Math.max(-1, confusion.kappa(observed.low())), confusion.kappa(observed.high()));
+        return new Range(Math.max(-1, counts.kappa(observed.low())), counts.kappa(observed.high()));
     }
 
-    /** Returns the range of a score of the ranking, which rests on the articles with spam if that is a label. */
-    public Range ofRanking(double score) {
-        return ofArticles(score, rows.articlesWithPositives());
+    @Override
+    public Range averagePrecision() {
+        return ofArticles(metrics.averagePrecision.value(), rows.articlesWithPositives());
     }
 
-    /** F1 is 2J / (1 + J), where J is the proportion of correct rows among those that have or get the label. */
+    @Override
+    public Range calibrationError() {
+        return ofArticles(metrics.calibrationError(), rows.articles);
+    }
+
+    @Override
+    public Range recallAtKept() {
+        return ofArticles(metrics.recallAtKept(), rows.articlesWithPositives());
+    }
+
     private Range computeF1(int label) {
-        IntPredicate isTrial = row -> rows.truth[row] == label || rows.given[row] == label;
-        Range jaccard = proportion(isTrial, this::isCorrect);
-        Range range = new Range(2 * jaccard.low() / (1 + jaccard.low()), 2 * jaccard.high() / (1 + jaccard.high()));
+        Proportion jaccard = metrics.proportions.jaccard[label];
+        Range range = of(jaccard).jaccardToF1();
         // Unlike a single text, an article that fails can have false positives and false negatives at once.
-        return rows.rows == rows.articles
-                ? range
-                : range.union(ofArticles(confusion.f1(label), rows.articlesWith(isTrial)));
+        return rows.rows == rows.articles ? range : range.union(ofArticles(counts.f1(label), jaccard.articles()));
     }
 
-    private boolean isCorrect(int row) {
-        return rows.truth[row] == rows.given[row];
+    private static Range of(Proportion proportion) {
+        Range range = ofArticles(proportion.value(), proportion.articles());
+        int rarer = proportion.articlesWithRarerOutcome();
+        return rarer == 0 || rarer >= ENOUGH_ARTICLES ? range : range.union(kornGraubard(proportion));
     }
 
-    private Range proportion(IntPredicate isTrial, IntPredicate isSuccess) {
-        int[] trials = new int[rows.articles];
-        int[] successes = new int[rows.articles];
-        for (int row = 0; row < rows.rows; row++) {
-            if (isTrial.test(row)) {
-                trials[rows.article[row]]++;
-                successes[rows.article[row]] += isSuccess.test(row) ? 1 : 0;
-            }
-        }
-        double score = ConfusionMatrix.ratio(
-                Arrays.stream(successes).sum(), Arrays.stream(trials).sum());
-        Range range = ofArticles(score, countArticles(article -> trials[article] > 0));
-        long rarer = Math.min(
-                countArticles(article -> successes[article] > 0),
-                countArticles(article -> successes[article] < trials[article]));
-        return rarer == 0 || rarer >= ENOUGH_ARTICLES ? range : range.union(kornGraubard(score, successes, trials));
-    }
-
-    private long countArticles(IntPredicate test) {
-        return IntStream.range(0, rows.articles).filter(test).count();
-    }
-
-    /** Takes a score that is neither 0 nor 1. The effective sample is rounded to a whole count of the rarer outcome. */
-    private static Range kornGraubard(double score, int[] successes, int[] trials) {
-        double size = Arrays.stream(trials).sum();
-        double squares = 0;
-        for (int article = 0; article < trials.length; article++) {
-            double residual = successes[article] - score * trials[article];
-            squares += residual * residual;
-        }
-        double designEffect = Math.max(1, squares / (size * score * (1 - score)));
+    /** Takes a proportion that is neither 0 nor 1. The effective sample is rounded to a whole count of the rarer outcome. */
+    private static Range kornGraubard(Proportion proportion) {
+        double score = proportion.value();
         double rate = Math.min(score, 1 - score);
-        long count = Math.max(1, Math.round(rate * size / designEffect));
+        long count = Math.max(1, Math.round(rate * proportion.trials() / Math.max(1, proportion.designEffect())));
         long effective = Math.round(count / rate);
         double low = Binomial.lowerBound(count, effective, ONE_SIDED);
         double high = Binomial.upperBound(count, effective, ONE_SIDED);

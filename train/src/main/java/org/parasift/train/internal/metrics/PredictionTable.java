@@ -4,11 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
 
-/** Predictions as arrays, from which scores, curves and thresholds are computed. */
+/** Predictions as arrays, from which scores, curves and thresholds are computed. It shares their probabilities. */
 public final class PredictionTable {
     public final List<String> labels;
 
@@ -31,8 +29,7 @@ public final class PredictionTable {
     /** Whether the decision rules allow each row to be dropped. */
     public final boolean[] droppable;
 
-    /** By label, then by row. */
-    public final double[][] probability;
+    private final Row[] predictions;
 
     /** A labelled row with its prediction, and whether the decision rules allow it to be dropped. */
     public record Row(Example example, String label, List<Double> probabilities, boolean droppable) {}
@@ -49,43 +46,68 @@ public final class PredictionTable {
         this.truth = new int[rows];
         this.given = new int[rows];
         this.droppable = new boolean[rows];
-        this.probability = new double[labels.size()][rows];
-        Map<Object, Integer> numbers = new HashMap<>();
-        for (int i = 0; i < rows; i++) {
-            add(i, predictions.get(i), unit, numbers);
+        this.predictions = predictions.toArray(Row[]::new);
+        LabelIndex index = new LabelIndex(labels);
+        Map<Object, Integer> numbers = HashMap.newHashMap(rows);
+        for (int row = 0; row < rows; row++) {
+            add(row, index, unit, numbers);
         }
         this.articles = numbers.size();
     }
 
-    private void add(int i, Row prediction, Function<Example, ?> unit, Map<Object, Integer> numbers) {
-        article[i] = numbers.computeIfAbsent(unit.apply(prediction.example()), first -> numbers.size());
-        truth[i] = index(prediction.example().label());
-        given[i] = index(prediction.label());
-        droppable[i] = prediction.droppable();
-        for (int l = 0; l < probability.length; l++) {
-            probability[l][i] = prediction.probabilities().get(l);
-        }
+    private void add(int row, LabelIndex index, Function<Example, ?> unit, Map<Object, Integer> numbers) {
+        Row prediction = predictions[row];
+        int next = numbers.size();
+        Integer known = numbers.putIfAbsent(unit.apply(prediction.example()), next);
+        article[row] = known == null ? next : known;
+        truth[row] = index.of(prediction.example().label());
+        given[row] = index.of(prediction.label());
+        droppable[row] = prediction.droppable();
+    }
+
+    public double probability(int row, int label) {
+        return FloatList.get(predictions[row].probabilities(), label);
+    }
+
+    /** Returns whether a row's predicted label is its actual one. */
+    boolean isCorrect(int row) {
+        return truth[row] == given[row];
     }
 
     /** Returns the number of articles with spam if that is one of two labels, and otherwise of all articles. */
-    public long articlesWithPositives() {
-        return articlesWith(row -> spam < 0 || truth[row] == spam);
-    }
-
-    /** Returns the number of articles with a row that passes a test. */
-    long articlesWith(IntPredicate test) {
-        return IntStream.range(0, rows)
-                .filter(test)
-                .map(row -> article[row])
-                .distinct()
-                .count();
-    }
-
-    private int index(String label) {
-        int index = labels.indexOf(label);
-        if (index < 0) {
-            throw new IllegalArgumentException("label " + label + " is not among " + labels);
+    public int articlesWithPositives() {
+        if (spam < 0) {
+            return articles;
         }
-        return index;
+        boolean[] hasSpam = new boolean[articles];
+        int count = 0;
+        for (int row = 0; row < rows; row++) {
+            if (truth[row] == spam && !hasSpam[article[row]]) {
+                hasSpam[article[row]] = true;
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** Returns the indexes of the rows, sorted by article. */
+    int[] byArticle() {
+        return sortedBy(article, articles);
+    }
+
+    /** Returns the indexes of the rows, sorted by a key that is below {@code keys}. The sort is stable. */
+    public static int[] sortedBy(int[] keyOf, int keys) {
+        int[] next = new int[keys + 1];
+        for (int key : keyOf) {
+            next[key + 1]++;
+        }
+        for (int key = 0; key < keys; key++) {
+            next[key + 1] += next[key];
+        }
+        int[] sorted = new int[keyOf.length];
+        for (int row = 0; row < keyOf.length; row++) {
+            sorted[next[keyOf[row]]++] = row;
+        }
+        return sorted;
     }
 }

@@ -1,4 +1,4 @@
-/** Computes metrics and confidence bounds on arrays. Start with {@code WeightedMetrics}. */
+/** Computes metrics and confidence bounds on arrays. Start with {@code Metrics}, then {@code Bounds}. */
 @NullMarked
 package org.parasift.train.internal.metrics;
 
