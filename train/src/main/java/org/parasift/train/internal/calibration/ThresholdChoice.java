@@ -3,6 +3,7 @@ package org.parasift.train.internal.calibration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.metrics.LabelIndex;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
@@ -21,7 +23,8 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * treats all labels as equally frequent. Only this exponent is fitted, because a rare label has too few rows for a
  * threshold of its own.
  *
- * <p>A penalty favours the exponent 0.75 while the rarest label has few rows.
+ * <p>A penalty favours the exponent 0.75 while the rarest label has few rows. An exponent is never selected if it scores
+ * below the most probable label, and labels of similar frequency get no thresholds.
  *
  * @param predictions the held-out predictions, each fold labelled with an exponent that was selected on the others
  */
@@ -37,6 +40,9 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
     private static final double DEFAULT_EXPONENT = 0.75;
     private static final double PENALTY = 0.2;
 
+    /** A label is rare if another has more than this many times its rows. */
+    private static final double RARE = 1.5;
+
     /** Selects thresholds, if the options ask for them. The labels are in the order of the probabilities. */
     public static ThresholdChoice of(List<List<Prediction>> folds, List<String> labels, LabelOptions options) {
         if (!options.choosesThresholds() || folds.size() < 2) {
@@ -46,16 +52,11 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
         Search search = new Search(folds, labels);
         List<Prediction> predictions = new ArrayList<>();
         for (int fold = 0; fold < folds.size(); fold++) {
-            LabelThresholds ofOthers = search.candidates.get(search.bestStep(fold));
+            int step = search.bestStep(fold);
+            int index = 0;
             for (Prediction row : folds.get(fold)) {
-                // Text that a news model cannot read is always marked for review, and has no threshold.
-                boolean isUnreadable =
-                        row.mildestAllowed() == Decision.REVIEW && row.harshestAllowed() == Decision.REVIEW;
                 predictions.add(
-                        isUnreadable
-                                ? row
-                                : Predictions.withOutput(
-                                        row, labels.get(ofOthers.select(probabilities(row))), row.probabilities()));
+                        withLabel(row, labels.get(search.counts.get(fold).selected(index++, step))));
             }
         }
         int best = search.bestStep(-1);
@@ -74,8 +75,12 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
         return (double) step / STEPS;
     }
 
-    private static double[] probabilities(Prediction row) {
-        return row.probabilities().stream().mapToDouble(Double::doubleValue).toArray();
+    private static Prediction withLabel(Prediction row, String label) {
+        // Text that a news model cannot read is always marked for review, and has no threshold.
+        boolean isUnreadable = row.mildestAllowed() == Decision.REVIEW && row.harshestAllowed() == Decision.REVIEW;
+        return isUnreadable || label.equals(row.label())
+                ? row
+                : Predictions.withOutput(row, label, row.probabilities());
     }
 
     /** Counts the predictions of every exponent once, so that any fold can be left out cheaply. */
@@ -83,26 +88,22 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
 
         private final List<LabelThresholds> candidates = new ArrayList<>();
         private final long[] frequencies;
-
-        // Both are indexed by step, label and fold. F1 is twice the first divided by the second.
-        private final int[][][] correct;
-        private final int[][][] actualOrPredicted;
+        private final List<ExponentCounts> counts;
 
         Search(List<List<Prediction>> folds, List<String> labels) {
             frequencies = new long[labels.size()];
-            folds.stream()
-                    .flatMap(List::stream)
-                    .forEach(row -> frequencies[labels.indexOf(row.example().label())]++);
+            LabelIndex index = new LabelIndex(labels);
+            for (List<Prediction> fold : folds) {
+                for (Prediction row : fold) {
+                    frequencies[index.of(row.example().label())]++;
+                }
+            }
             for (int step = 0; step <= STEPS; step++) {
                 candidates.add(thresholds(exponent(step)));
             }
-            correct = new int[STEPS + 1][labels.size()][folds.size()];
-            actualOrPredicted = new int[STEPS + 1][labels.size()][folds.size()];
-            for (int fold = 0; fold < folds.size(); fold++) {
-                for (Prediction row : folds.get(fold)) {
-                    count(fold, labels.indexOf(row.example().label()), probabilities(row));
-                }
-            }
+            counts = folds.parallelStream()
+                    .map(fold -> new ExponentCounts(fold, labels, candidates))
+                    .toList();
         }
 
         private LabelThresholds thresholds(double exponent) {
@@ -117,28 +118,22 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
                     Arrays.stream(powers).mapToObj(power -> power / sum).toList());
         }
 
-        private void count(int fold, int actual, double[] probabilities) {
-            for (int step = 0; step <= STEPS; step++) {
-                int predicted = candidates.get(step).select(probabilities);
-                correct[step][actual][fold] += predicted == actual ? 1 : 0;
-                actualOrPredicted[step][actual][fold]++;
-                actualOrPredicted[step][predicted][fold]++;
-            }
-        }
-
         /** Returns the best step on all folds but one, or on all of them for -1. */
         int bestStep(int leftOut) {
+            LongSummaryStatistics rows = Arrays.stream(frequencies).summaryStatistics();
+            if (rows.getMax() <= RARE * rows.getMin()) {
+                return 0;
+            }
             double[] scores = IntStream.rangeClosed(0, STEPS)
                     .mapToDouble(step -> macroF1(step, leftOut))
                     .toArray();
-            double penalty = PENALTY
-                    / Math.sqrt((double) Arrays.stream(frequencies).min().orElseThrow());
+            double penalty = PENALTY / Math.sqrt((double) rows.getMin());
             int best = 0;
             double highest = Double.NEGATIVE_INFINITY;
             for (int step = 0; step <= STEPS; step++) {
                 double distance = exponent(step) - DEFAULT_EXPONENT;
                 double score = smoothed(scores, step) - penalty * distance * distance;
-                if (score > highest) {
+                if (score > highest && scores[step] >= scores[0]) {
                     best = step;
                     highest = score;
                 }
@@ -149,15 +144,17 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
         private double macroF1(int step, int leftOut) {
             double sum = 0;
             for (int label = 0; label < frequencies.length; label++) {
-                sum += 2.0
-                        * total(correct[step][label], leftOut)
-                        / Math.max(1, total(actualOrPredicted[step][label], leftOut));
+                int correct = 0;
+                int actualOrPredicted = 0;
+                for (int fold = 0; fold < counts.size(); fold++) {
+                    if (fold != leftOut) {
+                        correct += counts.get(fold).correct[step][label];
+                        actualOrPredicted += counts.get(fold).actualOrPredicted[step][label];
+                    }
+                }
+                sum += 2.0 * correct / Math.max(1, actualOrPredicted);
             }
             return sum / frequencies.length;
-        }
-
-        private static int total(int[] byFold, int leftOut) {
-            return Arrays.stream(byFold).sum() - (leftOut < 0 ? 0 : byFold[leftOut]);
         }
 
         private static double smoothed(double[] scores, int step) {

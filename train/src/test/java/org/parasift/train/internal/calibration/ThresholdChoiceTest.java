@@ -2,6 +2,7 @@ package org.parasift.train.internal.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.SimulatedPredictions;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 class ThresholdChoiceTest {
@@ -50,6 +52,50 @@ class ThresholdChoiceTest {
 
         assertThat(rows.subList(0, 100)).extracting(Prediction::label).containsOnly("common");
         assertThat(rows.subList(100, 200)).extracting(Prediction::label).containsOnly("rare");
+    }
+
+    @Test
+    void labelsOfSimilarFrequencyKeepTheMostProbableLabel() {
+        List<Prediction> fold = List.of(
+                row("common", 0.45), row("common", 0.46), row("common", 0.2), row("rare", 0.48), row("rare", 0.7));
+
+        ThresholdChoice choice = ThresholdChoice.of(Collections.nCopies(5, fold), LABELS, LabelOptions.DEFAULT);
+
+        assertThat(choice.thresholds()).isEqualTo(LabelThresholds.NONE);
+        assertThat(choice.predictions().subList(0, 5)).isEqualTo(fold);
+    }
+
+    @Test
+    void thresholdsThatScoreBelowTheMostProbableLabelAreNotSelected() {
+        List<Prediction> fold = new ArrayList<>(Collections.nCopies(18, row("common", 0.1)));
+        fold.addAll(List.of(row("common", 0.49), row("rare", 0.9), row("rare", 0.9), row("rare", 0.9)));
+
+        ThresholdChoice choice = ThresholdChoice.of(List.of(fold, fold), LABELS, LabelOptions.DEFAULT);
+
+        assertThat(choice.thresholds()).isEqualTo(LabelThresholds.NONE);
+        assertThat(choice.predictions()).noneMatch(Prediction::isWrong);
+    }
+
+    @Test
+    void everyExponentSelectsTheLabelThatItsThresholdsDo() {
+        List<Prediction> rows = SimulatedPredictions.of(300, 1, 12, 1);
+        List<LabelThresholds> candidates = IntStream.rangeClosed(0, 20)
+                .mapToObj(step -> new LabelThresholds(IntStream.range(0, 12)
+                        .mapToObj(label -> Math.pow(label + 1, -step / 10.0) / 2)
+                        .toList()))
+                .toList();
+
+        ExponentCounts counts = new ExponentCounts(rows, SimulatedPredictions.labels(12), candidates);
+
+        for (int row = 0; row < rows.size(); row++) {
+            double[] probabilities = rows.get(row).probabilities().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .toArray();
+            for (int step = 0; step < candidates.size(); step++) {
+                assertThat(counts.selected(row, step))
+                        .isEqualTo(candidates.get(step).select(probabilities));
+            }
+        }
     }
 
     @Test
