@@ -7,12 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.metrics.FloatList;
+import org.parasift.train.internal.metrics.LabelIndex;
 import org.parasift.train.internal.solver.IsotonicRegression;
 import org.parasift.train.internal.solver.PlattScaling;
 
@@ -61,20 +65,20 @@ public record CalibrationChoice(
             return none(heldOut, "too few rows to fit a calibration");
         }
         boolean many = all.size() >= ROWS_FOR_ISOTONIC && fewest >= MIN_ROWS_FOR_ISOTONIC;
-        Map<CalibrationMethod, List<List<Prediction>>> tried = new LinkedHashMap<>();
+        Map<CalibrationMethod, List<Calibration>> tried = new LinkedHashMap<>();
         if (wanted == CalibrationMethod.AUTO) {
-            tried.put(CalibrationMethod.NONE, heldOut);
+            tried.put(CalibrationMethod.NONE, Collections.nCopies(heldOut.size(), Calibration.NONE));
         }
         for (CalibrationMethod method : List.of(CalibrationMethod.PLATT, CalibrationMethod.ISOTONIC)) {
             if (method == wanted || (wanted == CalibrationMethod.AUTO && (many || method == CalibrationMethod.PLATT))) {
-                crossFitted(heldOut, labels, method).ifPresent(corrected -> tried.put(method, corrected));
+                crossFitted(heldOut, labels, method).ifPresent(byFold -> tried.put(method, byFold));
             }
         }
         CalibrationMethod best = CalibrationMethod.NONE;
         double least = Double.POSITIVE_INFINITY;
         List<String> losses = new ArrayList<>();
-        for (Map.Entry<CalibrationMethod, List<List<Prediction>>> one : tried.entrySet()) {
-            double loss = logLoss(one.getValue(), labels);
+        for (Map.Entry<CalibrationMethod, List<Calibration>> one : tried.entrySet()) {
+            double loss = logLoss(heldOut, one.getValue(), labels);
             losses.add(String.format(Locale.ROOT, "%s %.4f", one.getKey().text(), loss));
             if (loss < least) {
                 least = loss;
@@ -84,7 +88,8 @@ public record CalibrationChoice(
         String reason = "log loss on " + heldOut.size() + " held-out folds: " + String.join(", ", losses);
         Optional<Calibration> fitted = fit(all, labels, best);
         return fitted.isPresent()
-                ? new CalibrationChoice(best, fitted.get(), tried.getOrDefault(best, heldOut), reason)
+                ? new CalibrationChoice(
+                        best, fitted.get(), corrected(heldOut, Objects.requireNonNull(tried.get(best)), labels), reason)
                 : none(heldOut, losses.isEmpty() ? "scores do not correlate with a label" : reason);
     }
 
@@ -108,20 +113,18 @@ public record CalibrationChoice(
                 .orElse(0);
     }
 
-    /** Calibrates each fold on the others; empty if any curve cannot be fitted. */
-    private static Optional<List<List<Prediction>>> crossFitted(
+    /** Fits a calibration for each fold to the others; empty if any curve cannot be fitted. */
+    private static Optional<List<Calibration>> crossFitted(
             List<List<Prediction>> folds, List<String> labels, CalibrationMethod method) {
-        List<List<Prediction>> corrected = new ArrayList<>();
+        List<Calibration> byFold = new ArrayList<>();
         for (int fold = 0; fold < folds.size(); fold++) {
             Optional<Calibration> fitted = fit(join(folds, fold), labels, method);
             if (fitted.isEmpty()) {
                 return Optional.empty();
             }
-            corrected.add(folds.get(fold).stream()
-                    .map(row -> corrected(row, labels, fitted.get()))
-                    .toList());
+            byFold.add(fitted.get());
         }
-        return Optional.of(corrected);
+        return Optional.of(byFold);
     }
 
     /** Concatenates all folds but one. */
@@ -154,7 +157,7 @@ public record CalibrationChoice(
         double[] probability = new double[rows.size()];
         boolean[] truth = new boolean[probability.length];
         for (int i = 0; i < probability.length; i++) {
-            probability[i] = inside(rows.get(i).probabilities().get(index));
+            probability[i] = inside(FloatList.get(rows.get(i).probabilities(), index));
             truth[i] = rows.get(i).example().label().equals(label);
         }
         if (method == CalibrationMethod.ISOTONIC) {
@@ -170,22 +173,41 @@ public record CalibrationChoice(
         }
     }
 
-    private static Prediction corrected(Prediction row, List<String> labels, Calibration calibration) {
-        double[] probabilities =
-                row.probabilities().stream().mapToDouble(Double::doubleValue).toArray();
-        calibration.apply(probabilities);
-        List<Double> calibrated = Arrays.stream(probabilities).boxed().toList();
-        return Predictions.withOutput(row, labels.get(calibrated.indexOf(Collections.max(calibrated))), calibrated);
+    private static List<List<Prediction>> corrected(
+            List<List<Prediction>> folds, List<Calibration> byFold, List<String> labels) {
+        return IntStream.range(0, folds.size())
+                .mapToObj(fold -> folds.get(fold).parallelStream()
+                        .map(row -> corrected(row, labels, byFold.get(fold)))
+                        .toList())
+                .toList();
     }
 
-    private static double logLoss(List<List<Prediction>> folds, List<String> labels) {
+    private static Prediction corrected(Prediction row, List<String> labels, Calibration calibration) {
+        double[] probabilities = calibrated(row, calibration);
+        return Predictions.withOutput(
+                row, labels.get(LabelThresholds.NONE.select(probabilities)), FloatList.compact(probabilities));
+    }
+
+    private static double[] calibrated(Prediction row, Calibration calibration) {
+        double[] probabilities = new double[row.probabilities().size()];
+        FloatList.copy(row.probabilities(), probabilities);
+        calibration.apply(probabilities);
+        return probabilities;
+    }
+
+    /** Keeps no calibrated probabilities, so that only those of the selected method take memory. */
+    private static double logLoss(List<List<Prediction>> folds, List<Calibration> byFold, List<String> labels) {
+        LabelIndex index = new LabelIndex(labels);
         double loss = 0;
-        List<Prediction> rows = join(folds, -1);
-        for (Prediction row : rows) {
-            int truth = labels.indexOf(row.example().label());
-            loss -= Math.log(inside(row.probabilities().get(truth)));
+        int rows = 0;
+        for (int fold = 0; fold < folds.size(); fold++) {
+            for (Prediction row : folds.get(fold)) {
+                loss -= Math.log(inside(
+                        calibrated(row, byFold.get(fold))[index.of(row.example().label())]));
+                rows++;
+            }
         }
-        return loss / rows.size();
+        return loss / rows;
     }
 
     private static double inside(double probability) {

@@ -95,15 +95,25 @@ public record MultiLabelCalibration(double slope, double[] offsets, LabelRule ru
             HeldOutLabelScores heldOut, double[] rarity, double centre, double unit, boolean atLeastOne) {
         double[] thresholds = new double[2 * THRESHOLD_STEPS + 1];
         Arrays.setAll(thresholds, i -> centre + unit * THRESHOLD_STEP * (i - THRESHOLD_STEPS));
+        List<Line> lines = IntStream.rangeClosed(0, BONUS_STEPS)
+                .parallel()
+                .mapToObj(step -> {
+                    double bonus = step * BONUS_STEP;
+                    double[] shifts =
+                            Arrays.stream(rarity).map(of -> unit * bonus * of).toArray();
+                    return bestLine(
+                            new ThresholdSweep(heldOut, shifts, thresholds, atLeastOne), bonus, shifts, thresholds);
+                })
+                .toList();
+        return Collections.max(lines, Comparator.comparingDouble(Line::objective));
+    }
+
+    /** Returns the best of the lines that differ only in their threshold. */
+    private static Line bestLine(ThresholdSweep sweep, double bonus, double[] shifts, double[] thresholds) {
         List<Line> lines = new ArrayList<>();
-        for (int step = 0; step <= BONUS_STEPS; step++) {
-            double bonus = step * BONUS_STEP;
-            double[] shifts = Arrays.stream(rarity).map(of -> unit * bonus * of).toArray();
-            ThresholdSweep sweep = new ThresholdSweep(heldOut, shifts, thresholds, atLeastOne);
-            for (int i = 0; i < thresholds.length; i++) {
-                double distance = bonus + THRESHOLD_STEP * Math.abs(i - THRESHOLD_STEPS);
-                lines.add(new Line(shifts, thresholds[i], sweep.meanOfMicroAndMacroF1(i) - PENALTY * distance));
-            }
+        for (int i = 0; i < thresholds.length; i++) {
+            double distance = bonus + THRESHOLD_STEP * Math.abs(i - THRESHOLD_STEPS);
+            lines.add(new Line(shifts, thresholds[i], sweep.meanOfMicroAndMacroF1(i) - PENALTY * distance));
         }
         return Collections.max(lines, Comparator.comparingDouble(Line::objective));
     }

@@ -2,9 +2,11 @@ package org.parasift.train.internal.calibration;
 
 /** Counts the multi-label predictions at each of several ascending thresholds, in one pass over held-out scores. */
 final class ThresholdSweep {
+    private final double[] thresholds;
+    private final double stepsPerUnit;
     private final int[] actual;
 
-    /** By threshold and label, how often the label is predicted, and how often correctly. */
+    /** By label, how often it reaches at least each number of thresholds, and how often it then applies. */
     private final int[][] predicted;
 
     private final int[][] correct;
@@ -17,38 +19,54 @@ final class ThresholdSweep {
      */
     ThresholdSweep(HeldOutLabelScores heldOut, double[] shifts, double[] thresholds, boolean atLeastOne) {
         actual = new int[shifts.length];
-        predicted = new int[thresholds.length][shifts.length];
-        correct = new int[thresholds.length][shifts.length];
+        predicted = new int[shifts.length][thresholds.length + 1];
+        correct = new int[shifts.length][thresholds.length + 1];
+        this.thresholds = thresholds;
+        this.stepsPerUnit = (thresholds.length - 1) / (thresholds[thresholds.length - 1] - thresholds[0]);
         for (int text = 0; text < heldOut.size(); text++) {
-            float[] scores = heldOut.scores().get(text);
-            int forced = atLeastOne ? highest(scores, shifts) : -1;
-            for (int label = 0; label < shifts.length; label++) {
-                double score = label == forced ? Double.POSITIVE_INFINITY : scores[label] + shifts[label];
-                if (score >= thresholds[0]) {
-                    count(label, score, heldOut.applies(text, label), thresholds);
-                }
+            count(heldOut.scores().get(text), heldOut.actual().get(text), shifts, atLeastOne);
+        }
+        for (int label = 0; label < shifts.length; label++) {
+            for (int reached = thresholds.length; reached > 0; reached--) {
+                predicted[label][reached - 1] += predicted[label][reached];
+                correct[label][reached - 1] += correct[label][reached];
             }
-            for (int label : heldOut.actual().get(text)) {
-                actual[label]++;
-            }
+        }
+    }
+
+    private void count(float[] scores, int[] applying, double[] shifts, boolean atLeastOne) {
+        int forced = atLeastOne ? highest(scores, shifts) : -1;
+        for (int label = 0; label < shifts.length; label++) {
+            predicted[label][label == forced ? thresholds.length : reached(scores[label] + shifts[label])]++;
+        }
+        for (int label : applying) {
+            actual[label]++;
+            correct[label][label == forced ? thresholds.length : reached(scores[label] + shifts[label])]++;
         }
     }
 
     private static int highest(float[] scores, double[] shifts) {
         int best = 0;
-        for (int label = 1; label < scores.length; label++) {
-            if (scores[label] + shifts[label] > scores[best] + shifts[best]) {
+        double highest = Double.NEGATIVE_INFINITY;
+        for (int label = 0; label < scores.length; label++) {
+            if (scores[label] + shifts[label] > highest) {
                 best = label;
+                highest = scores[label] + shifts[label];
             }
         }
         return best;
     }
 
-    private void count(int label, double score, boolean applies, double[] thresholds) {
-        for (int i = 0; i < thresholds.length && score >= thresholds[i]; i++) {
-            predicted[i][label]++;
-            correct[i][label] += applies ? 1 : 0;
+    /** Counts the thresholds that a score reaches. The first guess is right if they are evenly spaced. */
+    private int reached(double score) {
+        int reached = Math.clamp((int) ((score - thresholds[0]) * stepsPerUnit + 1), 0, thresholds.length);
+        while (reached < thresholds.length && score >= thresholds[reached]) {
+            reached++;
         }
+        while (reached > 0 && score < thresholds[reached - 1]) {
+            reached--;
+        }
+        return reached;
     }
 
     /** Returns the objective at the threshold with this index. */
@@ -58,11 +76,11 @@ final class ThresholdSweep {
         double sumOfF1 = 0;
         int labels = 0;
         for (int label = 0; label < actual.length; label++) {
-            int decisions = actual[label] + predicted[threshold][label];
+            int decisions = actual[label] + predicted[label][threshold + 1];
             if (decisions > 0) {
                 allDecisions += decisions;
-                allCorrect += correct[threshold][label];
-                sumOfF1 += 2.0 * correct[threshold][label] / decisions;
+                allCorrect += correct[label][threshold + 1];
+                sumOfF1 += 2.0 * correct[label][threshold + 1] / decisions;
                 labels++;
             }
         }
