@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Decision;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -20,6 +21,15 @@ public final class ScoreTable {
     /** The number of labels that a brief table lists. */
     private static final int BRIEF_LABELS = 8;
 
+    /** With more labels, even the full table lists only those with the lowest F1. */
+    private static final int MAX_LISTED_LABELS = 200;
+
+    /** With more labels, the confusion matrix is too wide to read, and a list of its largest errors replaces it. */
+    private static final int MAX_MATRIX_LABELS = 30;
+
+    /** The number of lines in such a shortened table. */
+    private static final int SHORTENED_LINES = 30;
+
     private static final String HEADING = "How well each label is predicted";
 
     private ScoreTable() {}
@@ -32,15 +42,8 @@ public final class ScoreTable {
     /** Formats only the main metrics. Of many labels, it lists those with the lowest F1. */
     public static String brief(Evaluation evaluation) {
         Scores scores = evaluation.scores();
-        List<String> listed = scores.perLabel().entrySet().stream()
-                .sorted(Comparator.comparingDouble(label -> label.getValue().f1()))
-                .limit(BRIEF_LABELS)
-                .map(Map.Entry::getKey)
-                .toList();
         StringBuilder text = new StringBuilder(HEADING + " (1 is perfect)\n");
-        labels(text, scores, listed::contains, "label F1");
-        int omitted = scores.perLabel().size() - listed.size();
-        text.append(omitted > 0 ? "and " + NumberFormats.count(omitted, "label") + " with at least this F1\n" : "");
+        labels(text, scores, BRIEF_LABELS, "label F1");
         text.append(averages(scores) + "\n");
         evaluation.decided().ifPresent(decided -> text.append(removals(evaluation, decided)));
         return text.toString();
@@ -55,14 +58,18 @@ public final class ScoreTable {
     private static String of(Evaluation evaluation, String heading, String f1) {
         StringBuilder text = new StringBuilder(heading + " (1 is perfect)\n");
         Scores scores = evaluation.scores();
-        labels(text, scores, label -> true, f1);
+        labels(text, scores, scores.labels().size() > MAX_LISTED_LABELS ? SHORTENED_LINES : MAX_LISTED_LABELS, f1);
         boolean ofSpam = scores.labels().size() == 2 && scores.labels().contains("spam");
         text.append(averages(scores)
                 + (ofSpam ? "\naverage precision " : "\nmacro average precision ")
                 + NumberFormats.score(scores.averagePrecision())
                 + ", Brier score " + NumberFormats.score(scores.brier())
                 + ", calibration error " + NumberFormats.score(scores.ece()) + "\n\n");
-        confusion(text, scores);
+        if (scores.labels().size() > MAX_MATRIX_LABELS) {
+            commonestErrors(text, scores);
+        } else {
+            confusion(text, scores);
+        }
         if (!scores.perKind().isEmpty()) {
             text.append("How often each kind of row gets the right label\n");
             List<List<String>> rows = new ArrayList<>();
@@ -78,14 +85,22 @@ public final class ScoreTable {
         return text.toString();
     }
 
-    private static void labels(StringBuilder text, Scores scores, Predicate<String> isListed, String f1) {
+    /** Lists at most {@code limit} labels, those with the lowest F1. */
+    private static void labels(StringBuilder text, Scores scores, int limit, String f1) {
+        Set<String> listed = scores.perLabel().entrySet().stream()
+                .sorted(Comparator.comparingDouble(label -> label.getValue().f1()))
+                .limit(limit)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         LabelTable table = new LabelTable(f1, "rows");
         scores.perLabel().forEach((label, of) -> {
-            if (isListed.test(label)) {
+            if (listed.contains(label)) {
                 table.add(label, of.precision(), of.recall(), of.f1(), of.support());
             }
         });
         text.append(table).append('\n');
+        int omitted = scores.perLabel().size() - listed.size();
+        text.append(omitted > 0 ? "and " + NumberFormats.count(omitted, "label") + " with at least this F1\n" : "");
     }
 
     private static String averages(Scores scores) {
@@ -115,6 +130,30 @@ public final class ScoreTable {
         });
         TextTable.append(text, rows);
         text.append('\n');
+    }
+
+    private static void commonestErrors(StringBuilder text, Scores scores) {
+        record Cell(String actual, String predicted, long rows) {}
+        List<Cell> errors = new ArrayList<>();
+        scores.confusion()
+                .forEach((actual, row) -> row.forEach((predicted, count) -> {
+                    if (count > 0 && !actual.equals(predicted)) {
+                        errors.add(new Cell(actual, predicted, count));
+                    }
+                }));
+        if (errors.isEmpty()) {
+            return;
+        }
+        text.append("Which labels the model confuses most often\n");
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("actual", "predicted", "rows"));
+        errors.stream()
+                .sorted(Comparator.comparingLong(Cell::rows).reversed())
+                .limit(SHORTENED_LINES)
+                .forEach(cell -> rows.add(List.of(cell.actual(), cell.predicted(), Long.toString(cell.rows()))));
+        TextTable.append(text, rows);
+        int omitted = errors.size() - SHORTENED_LINES;
+        text.append(omitted > 0 ? "and " + NumberFormats.count(omitted, "other pair") + "\n\n" : "\n");
     }
 
     private static void decisions(StringBuilder text, Evaluation evaluation, Evaluation.Decided decided) {
