@@ -1,11 +1,24 @@
 package org.parasift.train.internal.fit;
 
-import de.bwaldvogel.liblinear.FeatureNode;
+import com.oracle.labs.mlrg.olcut.util.Pair;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
-import org.parasift.train.internal.tribuo.NumberedLibLinear;
-import org.parasift.train.internal.tribuo.NumberedLibLinear.Row;
+import java.util.stream.IntStream;
+import org.parasift.train.internal.tribuo.MatrixDataset;
+import org.parasift.train.internal.tribuo.Provenances;
+import org.tribuo.Dataset;
+import org.tribuo.Model;
+import org.tribuo.MutableDataset;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.LabelFactory;
+import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
+import org.tribuo.classification.liblinear.LinearClassificationType;
+import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
+import org.tribuo.impl.ArrayExample;
+import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
 public final class LogisticRegression {
@@ -14,26 +27,32 @@ public final class LogisticRegression {
 
     private static final int ODDS = 11;
     private static final double TOLERANCE = 1e-4;
+    private static final int MAX_ITERATIONS = 100;
 
     /** Weights are rounded to this step, because LibLinear uses {@code Math.exp}, whose last bit depends on the platform. */
     private static final double STEP = 0x1p-12;
 
+    private static final LabelFactory LABELS = new LabelFactory();
+    private static final Label POSITIVE = new Label("positive");
+    private static final Label NEGATIVE = new Label("negative");
+
     private final List<Row> rows = new ArrayList<>();
+
+    private record Row(boolean isPositive, SparseRow features) {}
 
     /** Holds the fitted log-odds of the positive class, and Tribuo's provenance as manifest entries. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
 
-    /** Adds an example. */
+    /** Adds an example. Its features must not change afterwards. */
     public void add(boolean positive, SparseRow features) {
-        add(positive, features, 1);
+        rows.add(new Row(positive, features));
     }
 
-    /** Adds an example that counts several times. */
+    /** Adds an example that counts several times. Tribuo's LibLinear trainer ignores the weights of examples. */
     public void add(boolean positive, SparseRow features, int copies) {
-        Row row = new Row(positive, features.nodes());
         for (int copy = 0; copy < copies; copy++) {
-            rows.add(row);
+            add(positive, features);
         }
     }
 
@@ -43,12 +62,12 @@ public final class LogisticRegression {
      */
     public void pinOffset(int feature, int rounds) {
         double logOdds = StrictMath.log(ODDS);
-        FeatureNode[] likely = new SparseRow().put(feature, logOdds).nodes();
-        FeatureNode[] unlikely = new SparseRow().put(feature, -logOdds).nodes();
+        SparseRow likely = new SparseRow().put(feature, logOdds);
+        SparseRow unlikely = new SparseRow().put(feature, -logOdds);
         for (int i = 0; i < rounds * (ODDS + 1); i++) {
             boolean right = i % (ODDS + 1) != 0;
-            rows.add(new Row(right, likely));
-            rows.add(new Row(!right, unlikely));
+            add(right, likely);
+            add(!right, unlikely);
         }
     }
 
@@ -64,14 +83,40 @@ public final class LogisticRegression {
 
     /** Fits the examples until the gradient has shrunk by the factor {@code tolerance}. */
     public Fit fit(int features, double cost, double tolerance) {
-        FeatureNode bias = new FeatureNode(features + 1, 1);
-        rows.forEach(row -> row.nodes()[row.nodes().length - 1] = bias);
-        NumberedLibLinear.Solution solution = NumberedLibLinear.solve(rows, features, cost, tolerance);
+        Model<Label> model = new LibLinearClassificationTrainer(
+                        new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, tolerance)
+                .train(dataset(features));
         double[] weights = new double[features];
-        for (int feature = 0; feature < features; feature++) {
-            weights[feature] = rounded(solution.weights()[feature]);
+        // The alternative, getInnerModels, copies the model by printing and parsing it.
+        for (Pair<String, Double> feature :
+                Objects.requireNonNull(model.getTopFeatures(-1).get(POSITIVE.getLabel()))) {
+            weights[HexFormat.fromHexDigits(feature.getA())] = rounded(feature.getB());
         }
-        return new Fit(rounded(solution.weights()[features]), weights, solution.provenance());
+        return new Fit(rounded(bias(model)), weights, Provenances.of(model));
+    }
+
+    private Dataset<Label> dataset(int features) {
+        String[] names = IntStream.range(0, Math.max(1, features))
+                .mapToObj(MatrixDataset::name)
+                .toArray(String[]::new);
+        MutableDataset<Label> dataset =
+                new MutableDataset<>(new SimpleDataSourceProvenance("Parasift features", LABELS), LABELS);
+        for (Row row : rows) {
+            // Tribuo rejects an example without features.
+            SparseRow values = row.features.isEmpty() ? new SparseRow().put(0, 0) : row.features;
+            dataset.add(values.example(row.isPositive ? POSITIVE : NEGATIVE, names));
+        }
+        return dataset;
+    }
+
+    /** Returns the log-odds of an example whose only value is 0. */
+    private static double bias(Model<Label> model) {
+        String[] anyFeature = {model.getFeatureIDMap().get(0).getName()};
+        Label positive = model.predict(new ArrayExample<>(POSITIVE, anyFeature, new double[1]))
+                .getOutputScores()
+                .get(POSITIVE.getLabel());
+        double probability = Objects.requireNonNull(positive).getScore();
+        return StrictMath.log(probability / (1 - probability));
     }
 
     private static double rounded(double weight) {

@@ -1,7 +1,9 @@
 package org.parasift.train.internal.fit;
 
-import de.bwaldvogel.liblinear.FeatureNode;
 import java.util.Arrays;
+import org.tribuo.Example;
+import org.tribuo.classification.Label;
+import org.tribuo.impl.ArrayExample;
 
 /** The values of one example of a {@link LogisticRegression}, by column. Owned by one thread. */
 public final class SparseRow {
@@ -29,16 +31,22 @@ public final class SparseRow {
         return sum;
     }
 
-    /** Returns the row as LibLinear reads it, with ascending columns that count from 1. The last element is left for the bias. */
-    FeatureNode[] nodes() {
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    /** Returns the row as a Tribuo example, given the ascending names of all columns. */
+    Example<Label> example(Label label, String[] names) {
         long[] byColumn = new long[size];
         Arrays.setAll(byColumn, i -> (long) columns[i] << Integer.SIZE | i);
-        Arrays.sort(byColumn);
-        FeatureNode[] nodes = new FeatureNode[size + 1];
+        Arrays.sort(byColumn); // faster than Tribuo's sorting by name
+        String[] ownNames = new String[size];
+        double[] ownValues = new double[size];
         for (int n = 0; n < size; n++) {
             int i = (int) byColumn[n];
-            nodes[n] = new FeatureNode(columns[i] + 1, values[i]);
+            ownNames[n] = names[columns[i]];
+            ownValues[n] = values[i];
         }
-        return nodes;
+        return new ArrayExample<>(label, ownNames, ownValues);
     }
 }
