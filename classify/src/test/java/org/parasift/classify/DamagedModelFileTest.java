@@ -145,7 +145,7 @@ class DamagedModelFileTest {
     @Test
     void unknownVersionsAndContentsAreRejected() {
         byte[] bytes = ModelSections.bytes(Models.threeLabels());
-        assertRefused(put(bytes, 8, 12), "format version 12 (this program reads versions 1 to 11)");
+        assertRefused(put(bytes, 8, 13), "format version 13 (this program reads versions 1 to 12)");
         assertRefused(replace(bytes, "MANI", "XYZW"), "section 'XYZW' is unknown to this version");
         assertRefused(replace(bytes, "recipe 1", "recipe 2"), "recipe line 1: 'recipe 2' (expected 'recipe 1')");
         assertRefused(replace(bytes, "words orders", "swords rders"), "recipe line 3: 'swords rders=1,2' (expected");

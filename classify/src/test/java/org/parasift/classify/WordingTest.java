@@ -373,11 +373,12 @@ class WordingTest {
     }
 
     @Test
-    void theWordPairsAreStoredInFormatVersion10() {
+    void theWordPairsAreStoredInFormatVersion10AndTaughtRowsIn12() {
         Model model = taught(MODEL, List.of(CLICKBAIT), List.of());
         String text = String.join("\n", HEADLINE, PITCH, STORY, CLICKBAIT, ENDING);
 
-        assertThat(ModelSections.version(model)).isEqualTo(10);
+        assertThat(ModelSections.version(MODEL)).isEqualTo(10);
+        assertThat(ModelSections.version(model)).isEqualTo(12);
         assertThat(cleaner(ModelSections.parse(ModelSections.bytes(model)))
                         .clean(text)
                         .verdicts())

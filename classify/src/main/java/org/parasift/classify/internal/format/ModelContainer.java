@@ -24,7 +24,7 @@ public final class ModelContainer {
     private static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
-    static final int VERSION = 11;
+    static final int VERSION = 12;
 
     /** The tag of the first section of a multi-label model. */
     public static final String MULTI_LABEL = "MLAB";

@@ -14,6 +14,7 @@ import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
+import org.parasift.classify.internal.parts.unrelated.TaughtSpam;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.parts.unrelated.WordingModel;
@@ -47,9 +48,24 @@ public record NetworkParts(
         }
         Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
         Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
-        Optional<WordingModel> wording = file.optional("WORD", WordingModel::read);
+        Optional<WordingModel> wording = readWording(file);
         Optional<OffTopicModel> offTopic = file.optional("OFFT", OffTopicModel::read);
         return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording, offTopic));
+    }
+
+    private static Optional<WordingModel> readWording(ModelContainer file) {
+        if (!file.has("WORD")) {
+            return Optional.empty();
+        }
+        TaughtSpam taught = file.optional("TGHT", TaughtSpam::read).orElse(TaughtSpam.NONE);
+        return file.optional("WORD", from -> WordingModel.read(from, taught));
+    }
+
+    private Optional<TaughtSpam> taughtRows() {
+        return Optional.ofNullable(unrelated)
+                .flatMap(UnrelatedModel::wording)
+                .map(WordingModel::taught)
+                .filter(TaughtSpam::hasRows);
     }
 
     void write(ModelWriter out) throws IOException {
@@ -58,6 +74,7 @@ public record NetworkParts(
             out.optional("UNRT", unrelated.tuning(), UnrelatedTuning::write);
             out.optional("UNRO", unrelated.otherLanguages(), Regressions::write);
             out.optional("WORD", unrelated.wording(), WordingModel::write);
+            out.optional("TGHT", taughtRows(), TaughtSpam::write);
             out.optional("OFFT", unrelated.offTopic(), OffTopicModel::write);
         }
         out.optional("SNGL", Optional.ofNullable(singleTexts), SingleTextModel::write);
@@ -69,6 +86,9 @@ public record NetworkParts(
 
     /** Returns the oldest format version that has a network with these parts. */
     int formatVersion() {
+        if (taughtRows().isPresent() || (pageTuning != null && pageTuning.isOneWay())) {
+            return 12;
+        }
         if (hasOffTopic()) {
             return 11;
         }

@@ -19,6 +19,7 @@ import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.text.OneWayHash;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.sparse.FeatureBuffer;
@@ -37,6 +38,7 @@ final class TaughtBlockPass implements Pass {
     private final PageTuning labelled;
     private final Supplier<ArticleAnalyzer> analyzers;
     private final TemplateKeys keys = new TemplateKeys();
+    private final OneWayHash hash = new OneWayHash();
     private final AnalyzedPage block = new AnalyzedPage();
     private final FeatureBuffer words = new FeatureBuffer();
 
@@ -86,7 +88,7 @@ final class TaughtBlockPass implements Pass {
     }
 
     private boolean isTaughtSpam(String text) {
-        return labelled.isLabelled(text, true, keys) || change(text) >= LEARNED;
+        return labelled.isLabelled(text, true, keys, hash) || change(text) >= LEARNED;
     }
 
     private Optional<Disputed> dispute(Unit unit, String text, int line) {
@@ -94,7 +96,7 @@ final class TaughtBlockPass implements Pass {
         if (!isKept && isOutsideBody(unit)) {
             return Optional.empty();
         }
-        boolean isLabelled = labelled.isLabelled(text, isKept, keys);
+        boolean isLabelled = labelled.isLabelled(text, isKept, keys, hash);
         double change = change(text);
         return isLabelled || (isKept ? change : -change) >= LEARNED
                 ? Optional.of(new Disputed(unit, line, isLabelled, change))

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
@@ -43,10 +44,33 @@ final class RecurringLines {
         try {
             this.templates = TemplateLearner.of(ParagraphClassifier.of(model)).learn(source).templates().list().stream()
                     .filter(template -> template.action() == Template.Action.DROP)
+                    .flatMap(template -> masked(template).stream())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * The example line of a template is from one article, so a model must not store its names and numbers. The result is empty in the
+     * rare case that the masked line would match other lines.
+     */
+    private static Optional<Template> masked(Template learned) {
+        TemplateKeys keys = new TemplateKeys();
+        long key = TemplateIndex.key(learned, keys);
+        String line = keys.masked(learned.match());
+        keys.open(line);
+        return keys.key(learned.match()) != key
+                ? Optional.empty()
+                : Optional.of(new Template(
+                        learned.site(),
+                        line,
+                        learned.match(),
+                        learned.action(),
+                        learned.articles(),
+                        learned.siteArticles(),
+                        learned.probability(),
+                        learned.minScore()));
     }
 
     /** Adds the templates to a model, except those that match a line which is labelled as story text. */

@@ -23,6 +23,8 @@ public final class TemplateKeys {
     private static final Pattern NUMERIC_DATE =
             Pattern.compile("\\d{4}([-./])\\d\\d?\\1\\d\\d?|\\d\\d?([-./])\\d\\d?\\2\\d{4}");
 
+    private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
+
     /** Longer lines match only by their words. */
     private static final int MAX_LOOSE_CHARS = 400;
 
@@ -77,6 +79,40 @@ public final class TemplateKeys {
             case NAMES -> withoutNames();
             case PREFIX -> prefix();
         };
+    }
+
+    /**
+     * Returns a line that matches the same lines as the open one, without the parts in which they differ. For example,
+     * "Reporting by Ann Lee, 4 May" becomes "Reporting by Name Name, 0 Name". What follows a prefix keeps only its length, which {@link TemplateExtent} reads.
+     * The open line must have a key for the match.
+     */
+    public String masked(Match match) {
+        if (match == Match.NAMES) {
+            markNames();
+        }
+        int end = match == Match.PREFIX ? prefixEnd() : tokens.size();
+        StringBuilder line = new StringBuilder();
+        int copied = start;
+        for (int i = 0; i < end; i++) {
+            line.append(text, copied, tokens.start(i)).append(masked(i, match == Match.NAMES && variable[i]));
+            copied = tokens.end(i);
+        }
+        return match == Match.PREFIX
+                ? line.append(text, copied, tokens.start(end))
+                        .repeat('x', end() - tokens.start(end))
+                        .toString()
+                : line.append(text, copied, end()).toString();
+    }
+
+    private String masked(int token, boolean isVariable) {
+        String word = text.substring(tokens.start(token), tokens.end(token));
+        if (isNumber(token)) {
+            return DIGIT.matcher(word).replaceAll("0");
+        }
+        if (isVariable && isAddress(token)) {
+            return "@name";
+        }
+        return isVariable && isCapitalized(token) ? "Name" : word;
     }
 
     /** Returns the text that has the open line from {@link #start} to {@link #end}, exclusive. */
@@ -137,13 +173,7 @@ public final class TemplateKeys {
 
     /** Hashes the line with each run of names, numbers and dates as one placeholder. */
     private long withoutNames() {
-        int fixed = markVariables();
-        // The first word has a capital letter in any case. It starts a name in "Ann Lee writes about defence",
-        // but it is all that identifies "By Ann Lee".
-        if (isCapitalized(0) && !(fixed >= MIN_FIXED_WORDS && tokens.size() > 1 && isCapitalized(1))) {
-            variable[0] = false;
-            fixed++;
-        }
+        int fixed = markNames();
         if (fixed == 0 || fixed == tokens.size()) {
             return NONE;
         }
@@ -156,13 +186,24 @@ public final class TemplateKeys {
         return key;
     }
 
+    /** Does what {@link #markVariables} does, and also decides on the first word. */
+    private int markNames() {
+        int fixed = markVariables();
+        // The first word has a capital letter in any case. It starts a name in "Ann Lee writes about defence",
+        // but it is all that identifies "By Ann Lee".
+        if (isCapitalized(0) && !(fixed >= MIN_FIXED_WORDS && tokens.size() > 1 && isCapitalized(1))) {
+            variable[0] = false;
+            fixed++;
+        }
+        return fixed;
+    }
+
     /** Marks the tokens that may differ between lines, and returns the number of other tokens. */
     private int markVariables() {
         int lastNumber = -1;
         for (int i = 0; i < tokens.size(); i++) {
-            TokenKind kind = tokens.kind(i);
             boolean number = isNumber(i);
-            variable[i] = number || isCapitalized(i) || kind == TokenKind.ADDRESS || kind == TokenKind.HANDLE;
+            variable[i] = number || isCapitalized(i) || isAddress(i);
             if (number && lastNumber >= 0 && i - lastNumber - 1 <= MAX_DATE_WORDS && isYear(i)) {
                 for (int word = lastNumber + 1; word < i; word++) {
                     variable[word] = true;
@@ -212,6 +253,10 @@ public final class TemplateKeys {
     private boolean isNumber(int token) {
         return tokens.kind(token) == TokenKind.NUMBER
                 || (tokens.kind(token) == TokenKind.WORD && Character.isDigit(text.charAt(tokens.start(token))));
+    }
+
+    private boolean isAddress(int token) {
+        return tokens.kind(token) == TokenKind.ADDRESS || tokens.kind(token) == TokenKind.HANDLE;
     }
 
     private boolean isYear(int token) {

@@ -17,7 +17,7 @@ public final class WordPairs {
     /** The number of rows. Stored models depend on it, and on the hashes. */
     public static final int ROWS = 1 << ROW_BITS;
 
-    private static final int MAX_ITEMS = 120;
+    static final int MAX_ITEMS = 120;
 
     /** Each item gives itself and a pair, and the last one also a pair with the end. */
     private static final int MAX_FEATURES = 2 * MAX_ITEMS + 1;
@@ -31,7 +31,9 @@ public final class WordPairs {
 
     private final DistinctRows features = new DistinctRows(ROWS, MAX_FEATURES);
 
-    // By item, which is a word or a mark: its offsets in the page.
+    // By item, which is a word or a mark: its key, its kind and its offsets in the page.
+    private final long[] keys = new long[MAX_ITEMS];
+    private final boolean[] isWord = new boolean[MAX_ITEMS];
     private final int[] starts = new int[MAX_ITEMS];
     private final int[] ends = new int[MAX_ITEMS];
     private int itemCount;
@@ -61,7 +63,7 @@ public final class WordPairs {
             if (startsAddress(chars, start, offset, end)) {
                 offset = nextSpace(chars, offset, end);
             } else {
-                addItem(tokens.kind(token) == TokenKind.NUMBER ? NUMBER : tokens.hash(token), start, offset);
+                addItem(tokens.kind(token) == TokenKind.NUMBER ? NUMBER : tokens.hash(token), true, start, offset);
             }
         }
         addMarks(chars, offset, end);
@@ -96,7 +98,7 @@ public final class WordPairs {
     private void addMarks(char[] chars, int from, int to) {
         for (int i = from; i < to && itemCount < MAX_ITEMS; i++) {
             if (!isSpace(chars[i])) {
-                addItem(FeatureKeys.mix(MARK, plain(chars[i])), i, i + 1);
+                addItem(FeatureKeys.mix(MARK, plain(chars[i])), false, i, i + 1);
             }
         }
     }
@@ -112,8 +114,10 @@ public final class WordPairs {
         };
     }
 
-    private void addItem(long key, int start, int end) {
+    private void addItem(long key, boolean ofWord, int start, int end) {
         if (itemCount < MAX_ITEMS) {
+            keys[itemCount] = key;
+            isWord[itemCount] = ofWord;
             starts[itemCount] = start;
             ends[itemCount] = end;
             sequence[2 * itemCount] = rowOf(FeatureKeys.mix(previous, key));
@@ -125,6 +129,19 @@ public final class WordPairs {
 
     private static int rowOf(long key) {
         return (int) (key >>> (Long.SIZE - ROW_BITS));
+    }
+
+    /** Returns the number of words and marks. */
+    int items() {
+        return itemCount;
+    }
+
+    long key(int item) {
+        return keys[item];
+    }
+
+    boolean isWord(int item) {
+        return isWord[item];
     }
 
     /** Returns the number of features. */

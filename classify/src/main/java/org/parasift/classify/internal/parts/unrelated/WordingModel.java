@@ -43,10 +43,11 @@ public record WordingModel(
         if (softNews.isPresent()) {
             softNews.get().write(to, Evidence.ALL.size());
         }
-        taught.write(to);
+        taught.writeOlder(to);
     }
 
-    public static WordingModel read(ModelReader from) {
+    /** Reads the contents of the section {@code WORD}, given those of {@code TGHT}. */
+    public static WordingModel read(ModelReader from, TaughtSpam taught) {
         int inputs = Evidence.ALL.size();
         return new WordingModel(
                 WordingWeights.read(from),
@@ -56,6 +57,6 @@ public record WordingModel(
                 from.readChoice(2, "regression for soft news") == 1
                         ? Optional.of(Regression.read(from, inputs))
                         : Optional.empty(),
-                TaughtSpam.read(from));
+                taught.withOlder(from));
     }
 }

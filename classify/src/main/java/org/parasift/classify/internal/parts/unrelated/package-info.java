@@ -5,7 +5,8 @@
  * {@code ParagraphWords} say. {@code StoryInputs} compares a paragraph with its article, and a {@code Regression} turns the
  * resulting {@code Inputs} into the log-odds of spam. The {@code WordingModel} does the same for English
  * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}. The {@code OffTopicModel}
- * reads both the words and the pairs of a paragraph without an article.
+ * reads both the words and the pairs of a paragraph without an article. {@code TaughtSpam} finds the spam rows of a user's
+ * tables by their {@code RowHashes}.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.unrelated;
