@@ -136,7 +136,7 @@ public final class CorpusDataSource implements DataSource<Label> {
 
     /**
      * Returns one unlabelled example per paragraph, in order. Use the model's own recipe; see {@link #recipeOf}. Each
-     * feature is there twice: by its name, and by the hash under which a model from {@code parasift train} stores a
+     * feature is there twice: by its name, and by the hash under which a model from {@code parasift train} 2.0.0 stores a
      * rare feature.
      *
      * @param article the article to classify

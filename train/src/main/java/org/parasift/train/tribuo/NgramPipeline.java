@@ -80,7 +80,7 @@ public final class NgramPipeline implements TextPipeline {
     public List<Feature> process(String tag, String data) {
         AnalyzedPage page = new AnalyzedPage();
         page.open(new Article("", data, List.of(new Paragraph(0, 0, 0, data.length()))), extractor.tokenizer());
-        return NamedFeatures.of(extractor, page, 0, tag.isEmpty() ? "" : tag + "-");
+        return NamedFeatures.of(extractor, page, 0, tag.isEmpty() ? "" : tag + "-", key -> true);
     }
 
     @Override

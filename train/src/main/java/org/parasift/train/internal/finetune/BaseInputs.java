@@ -9,10 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
@@ -21,7 +19,6 @@ import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.fit.StrongestFeatures;
 
 /** Extracts the scores and features that a base model gives labelled articles. Thread-safe. */
 final class BaseInputs {
@@ -75,12 +72,9 @@ final class BaseInputs {
         return new Extracted(inputs);
     }
 
-    /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */
+    /** Finds readable names for the highest-weighted features. */
     Map<Long, String> names(Model model, List<TrainingRow> rows) {
-        LongPredicate nameable =
-                StrongestFeatures.nameable(rows.stream().map(TrainingRow::label).toList(), row -> keys(rows.get(row)));
         Set<Long> wanted = IntStream.range(0, ModelImpl.of(model).size())
-                .filter(row -> nameable.test(ModelImpl.of(model).key(row)))
                 .boxed()
                 .sorted(Comparator.comparingDouble(
                         row -> -Math.abs(ModelImpl.of(model).weight(row, 1))))
@@ -90,7 +84,7 @@ final class BaseInputs {
         Map<Long, String> names = new TreeMap<>();
         Extractor extractor = ModelImpl.of(base).pipeline().extractor();
         for (TrainingRow row : rows) {
-            if (keys(row).anyMatch(wanted::contains)) {
+            if (Arrays.stream(row.input().keys()).anyMatch(wanted::contains)) {
                 extractor.names(row.label().text()).byKey().forEach((key, name) -> {
                     if (wanted.remove(key)) {
                         names.put(key, name);
@@ -99,9 +93,5 @@ final class BaseInputs {
             }
         }
         return names;
-    }
-
-    private static LongStream keys(TrainingRow row) {
-        return Arrays.stream(row.input().keys());
     }
 }

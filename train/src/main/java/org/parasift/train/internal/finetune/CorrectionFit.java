@@ -4,14 +4,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.fit.CommonFeatures;
 import org.parasift.train.internal.fit.LogisticRegression;
 
 /**
@@ -23,9 +26,12 @@ import org.parasift.train.internal.fit.LogisticRegression;
  * {@link WordPenalty}. Spam that the base model takes for story text is left out unless it recurs: it is usually another
  * article, whose words are those of any story. Dense features, the scale and the intercept affect every paragraph, so they are
  * released gradually, between {@value #FEW_ARTICLES} and {@value #MANY_ARTICLES} articles, as is the spam that was left out.
+ *
+ * <p>The regression sees only the words and word pairs that a model {@linkplain CommonFeatures may store}.
  */
 final class CorrectionFit {
-    private static final double COST = 10;
+    /** Allows for the rare word pairs, which are about half of a row's squared norm and get no weight. */
+    private static final double COST = 20;
 
     private static final int FEW_ARTICLES = 50;
     private static final int MANY_ARTICLES = 300;
@@ -47,6 +53,7 @@ final class CorrectionFit {
     private final double release;
     private final Calibration.Platt platt;
     private final WordPenalty penalty;
+    private final UnaryOperator<Example> original;
 
     /** A fitted correction, for uncalibrated scores. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -78,8 +85,14 @@ final class CorrectionFit {
         }
     }
 
-    /** Prepares the fit. {@code newArticles} excludes the base model's training articles, where it is overconfident. */
-    CorrectionFit(int newArticles, Calibration calibration, WordPenalty penalty) {
+    /**
+     * Prepares the fit.
+     *
+     * @param newArticles excludes the base model's training articles, where it is overconfident
+     * @param original gives the row of the user's data that a row stands for
+     */
+    CorrectionFit(int newArticles, Calibration calibration, WordPenalty penalty, UnaryOperator<Example> original) {
+        this.original = original;
         this.release = release(newArticles);
         this.platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
         this.penalty = penalty;
@@ -87,8 +100,13 @@ final class CorrectionFit {
 
     /** Fits the correction. The rows may be empty. */
     Result of(List<TrainingRow> all) {
-        List<TrainingRow> rows =
-                all.stream().filter(learnable(all)).map(this::penalized).toList();
+        LongPredicate mayStore = CommonFeatures.in(
+                all.stream().map(TrainingRow::label).map(original).toList(),
+                row -> all.get(row).input().sparseKeys());
+        List<TrainingRow> rows = all.parallelStream()
+                .filter(learnable(all))
+                .map(row -> penalized(row.with(row.input().only(mayStore))))
+                .toList();
         double flag = FLAG_VALUE * release;
         LogisticRegression regression = new LogisticRegression();
         regression.pinOffset(
@@ -138,7 +156,7 @@ final class CorrectionFit {
         for (int i = 0; i < values.length; i++) {
             values[i] *= (float) penalty.factor(row.input().keys()[i]);
         }
-        return row.with(values);
+        return row.with(new TrainingRow.Input(row.input().score(), row.input().keys(), values));
     }
 
     /** Returns the spam probability for an uncalibrated score. */

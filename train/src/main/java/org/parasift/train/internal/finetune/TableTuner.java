@@ -125,7 +125,7 @@ public final class TableTuner {
     }
 
     private CorrectionFit correction() {
-        return steps.correction(0);
+        return steps.correctionOfTexts(articles::text);
     }
 
     private Model withSingleTexts(Model model, Predicate<Example> isIncluded) {

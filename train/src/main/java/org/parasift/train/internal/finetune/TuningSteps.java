@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
@@ -110,7 +110,12 @@ final class TuningSteps {
     }
 
     CorrectionFit correction(int newArticles) {
-        return new CorrectionFit(newArticles, base.calibration(), penalty);
+        return new CorrectionFit(newArticles, base.calibration(), penalty, row -> row);
+    }
+
+    /** Prepares the correction for synthetic articles. {@code original} gives the single text that a row stands for. */
+    CorrectionFit correctionOfTexts(UnaryOperator<Example> original) {
+        return new CorrectionFit(0, base.calibration(), penalty, original);
     }
 
     /** A model with a correction, and the fit that it was made from. */
@@ -189,7 +194,7 @@ final class TuningSteps {
     Model stored(Model model, Corpus corpus) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
-        // The prefixes keep the base model's files and articles apart from new ones with the same names.
+        // The prefixes keep the base model's files apart from new ones with the same names.
         base.manifest().forEach((key, value) -> {
             if (key.startsWith(HASH)) {
                 manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
@@ -197,9 +202,9 @@ final class TuningSteps {
                 manifest.put("base." + key, value);
             }
         });
-        String inherited =
-                known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
-        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.standalone() ? List.of() : corpus.articles()));
+        Sketches added = Sketches.of(corpus.standalone() ? List.of() : corpus.articles());
+        manifest.put(TrainedOn.SKETCHES, known.plus(added).toString());
+
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
         return labels.named(ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN));

@@ -8,13 +8,12 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.Session;
@@ -30,7 +29,6 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerConfig;
-import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.parasift.train.internal.tribuo.Provenances;
 import org.tribuo.Feature;
@@ -44,8 +42,8 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /**
  * Trains a configured XGBoost trainer and exports its trees. The trees see the recipe's columns as numbers, and each n-gram
- * that occurs in two or more rows as present or absent. The n-grams that they split on become the {@code terms} of the
- * exported recipe, with their names if they are {@linkplain StrongestFeatures#nameable nameable}.
+ * that occurs in two or more rows, and that a model {@linkplain CommonFeatures may store}, as present or absent. The n-grams that
+ * they split on become the {@code terms} of the exported recipe.
  */
 final class BoostedTrainer {
     private final List<Example> examples;
@@ -87,7 +85,7 @@ final class BoostedTrainer {
 
     static Trained train(TrainerConfig config, List<Example> examples, List<String> labels, Recipe recipe) {
         BoostedTrainer trainer = new BoostedTrainer(examples, recipe);
-        MutableDataset<Label> dataset = trainer.dataset();
+        MutableDataset<Label> dataset = trainer.dataset(labels);
         XGBoostModel<Label> trained = (XGBoostModel<Label>) config.train(dataset);
         Model model;
         try {
@@ -108,14 +106,16 @@ final class BoostedTrainer {
         return new Trained(model, provenance);
     }
 
-    private MutableDataset<Label> dataset() {
+    private MutableDataset<Label> dataset(List<String> labels) {
+        LongPredicate mayStore =
+                CommonFeatures.in(examples, MatrixExtractor.extract(examples, labels, extractor)::keysOf);
         FeatureBuffer vector = new FeatureBuffer();
         Set<Long> seen = new HashSet<>();
         forEachRow((page, example) -> {
             extractor.bags(page, example.paragraph(), vector);
             for (int i = 0; i < vector.size(); i++) {
                 long key = vector.key(i);
-                if (!seen.add(key) && numbers.putIfAbsent(key, dense + keys.size()) == null) {
+                if (!seen.add(key) && mayStore.test(key) && numbers.putIfAbsent(key, dense + keys.size()) == null) {
                     keys.add(key);
                 }
             }
@@ -167,7 +167,7 @@ final class BoostedTrainer {
                 .distinct()
                 .sorted()
                 .toList();
-        Recipe exported = withTerms(used, labels);
+        Recipe exported = withTerms(used);
         Trees.Builder builder = Trees.builder(exported.compile().columns(), new double[labels.size()]);
         for (int tree = 0; tree < roots.size(); tree++) {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
@@ -184,18 +184,17 @@ final class BoostedTrainer {
                 : Stream.empty();
     }
 
-    private Recipe withTerms(List<Integer> features, List<String> labels) {
+    private Recipe withTerms(List<Integer> features) {
         List<Long> used =
                 features.stream().map(feature -> keys.get(feature - dense)).toList();
-        FeatureMatrix rows = MatrixExtractor.extract(examples, labels, extractor);
-        LongPredicate nameable = StrongestFeatures.nameable(examples, rows::keysOf);
-        Map<Long, String> names = StrongestFeatures.names(
-                recipe, used.stream().filter(nameable::test).collect(Collectors.toSet()), examples);
+        Map<Long, String> names = StrongestFeatures.names(recipe, Set.copyOf(used), examples);
+
         List<FeatureFamily> families = new ArrayList<>(recipe.families());
         if (!used.isEmpty()) {
-            List<String> terms = IntStream.range(0, used.size())
-                    .mapToObj(term -> names.getOrDefault(used.get(term), "unnamed term " + (term + 1)))
+            List<String> terms = used.stream()
+                    .map(key -> Objects.requireNonNull(names.get(key)))
                     .toList();
+
             families.add(new TermColumns(used, terms));
         }
         return new Recipe(recipe.tailorings(), families, recipe.weighting());

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Link;
@@ -59,6 +60,19 @@ public final class TextScoreFitter {
         FeatureMatrix rows =
                 MatrixExtractor.ofKeys(BINARY, new int[keys.size()], keys::get).mostFrequentColumns(maxFeatures);
         return new TextScoreFitter("", rows.weighing(weight.clone()), trainer);
+    }
+
+    /** Returns a fitter whose scores have no weight for the other keys. The values of the selected ones stay the same. */
+    public TextScoreFitter only(LongPredicate selected) {
+        boolean[] isSelected = new boolean[rows.columns()];
+        for (int c = 0; c < isSelected.length; c++) {
+            isSelected[c] = selected.test(rows.keys()[c]);
+        }
+        float[] values = new float[rows.value().length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = isSelected[rows.column()[i]] ? rows.value()[i] : 0;
+        }
+        return new TextScoreFitter(name, rows.with(values), trainer);
     }
 
     /** Returns a fitter for the same rows, whose score favours those with the selected indexes. */

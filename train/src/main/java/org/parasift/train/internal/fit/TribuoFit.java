@@ -6,15 +6,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.StreamSupport;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
-import org.parasift.train.internal.tribuo.FeatureAliases;
+import org.parasift.train.internal.tribuo.NamedFeatures;
 import org.parasift.train.internal.tribuo.Provenances;
 import org.parasift.train.internal.tribuo.RowDataSource;
 import org.tribuo.Dataset;
@@ -24,7 +26,7 @@ import org.tribuo.VariableInfo;
 import org.tribuo.classification.Label;
 import org.tribuo.dataset.MinimumCardinalityDataset;
 
-/** A Tribuo model of any kind, trained on rows of a corpus. */
+/** A Tribuo model of any kind, trained on rows of a corpus. It sees only the features that a model {@linkplain CommonFeatures may store}. */
 public final class TribuoFit {
     /** The time and memory of Tribuo's CART trainer grow with rows times features, even on sparse data. */
     public static final int MAX_CART_FEATURES = 1000;
@@ -48,12 +50,12 @@ public final class TribuoFit {
     }
 
     private Dataset<Label> dataset(List<Example> rows) {
-        RowDataSource source = new RowDataSource(corpus, rows, recipe);
-        List<org.tribuo.Example<Label>> examples = new ArrayList<>();
-        source.forEach(examples::add);
-        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> FeatureAliases.keys(examples.get(row)));
-        examples.replaceAll(example -> FeatureAliases.forTraining(example, nameable));
-        return new MutableDataset<>(examples, source.getProvenance(), source.getOutputFactory());
+        Extractor extractor = NamedFeatures.compile(recipe);
+        List<String> labels = rows.stream().map(Example::label).distinct().toList();
+        LongPredicate isCommon = CommonFeatures.in(rows, MatrixExtractor.extract(rows, labels, extractor)::keysOf);
+        Set<Long> dense = extractor.denseKeys();
+        return new MutableDataset<>(
+                new RowDataSource(corpus, rows, recipe, key -> isCommon.test(key) || dense.contains(key)));
     }
 
     private static Dataset<Label> mostFrequent(Dataset<Label> dataset) {
@@ -78,7 +80,7 @@ public final class TribuoFit {
     public List<Prediction> predict(List<String> labels, List<Example> rows) {
         List<Prediction> predictions = new ArrayList<>();
         List<org.tribuo.Example<Label>> examples = new ArrayList<>();
-        new RowDataSource(corpus, rows, recipe).forEach(example -> examples.add(FeatureAliases.forPrediction(example)));
+        new RowDataSource(corpus, rows, recipe).forEach(examples::add);
         for (var predicted : model.predict(examples)) {
             Map<String, Label> scores = predicted.getOutputScores();
             String best = predicted.getOutput().getLabel();

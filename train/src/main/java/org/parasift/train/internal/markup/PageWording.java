@@ -1,19 +1,24 @@
 package org.parasift.train.internal.markup;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.FirstStageScore;
 import org.parasift.classify.internal.parts.markup.WordingScore;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.CommonFeatures;
 import org.parasift.train.internal.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
 
-/** Trains the {@link WordingScore} of a markup model, on the blocks that the first stage does not rule out. */
+/** Trains the {@link WordingScore} of a markup model, on the blocks that the first stage does not rule out. It has only the n-grams that a model {@linkplain CommonFeatures may store}, for which a page is one text. */
 final class PageWording {
     /** The constant in the denominator of AdaGrad. */
     private static final double EPSILON = 1e-3;
@@ -41,11 +46,11 @@ final class PageWording {
     /** Adds a sample of the blocks of a real page, given their first-stage scores and the half of its site. */
     void add(TrainingPage<LabelledPage> page, double[] firstScores, int half) {
         double min = settings.number("markup.wording.sampling-weight");
-        List<String> texts = page.source().blocks();
+        Article blocks = page.source().page().article();
         for (int i = 0; i < firstScores.length; i++) {
             double weight = page.weights()[i];
             if (FirstStageScore.mayBeStory(firstScores[i]) && random.nextDouble() * min < weight) {
-                Example example = Example.ofText(page.site(), texts.get(i), LABELS.get(page.story()[i] ? 0 : 1), "");
+                Example example = new Example(blocks, i, LABELS.get(page.story()[i] ? 0 : 1), "", Sure.YES, "", 0);
                 rows.add(new Row(example, (float) Math.max(weight, min), half));
             }
         }
@@ -62,14 +67,18 @@ final class PageWording {
         }
         TrainerSpec trainer = new TrainerSpec.Logistic(
                 settings.integer("markup.wording.epochs"), settings.number("markup.wording.learning-rate"), EPSILON);
+        List<Example> examples = rows.stream().map(Row::example).toList();
+        LongPredicate mayStore = CommonFeatures.in(
+                examples, r -> Arrays.stream(WordingScore.keys(examples.get(r).text())));
         TextScoreFitter fitter = TextScoreFitter.ofKeys(
-                NAME,
-                LABELS,
-                rows.stream().map(Row::example).toList(),
-                weights,
-                WordingScore::keys,
-                settings.integer("markup.wording.candidate-count"),
-                trainer);
+                        NAME,
+                        LABELS,
+                        examples,
+                        weights,
+                        WordingScore::keys,
+                        settings.integer("markup.wording.candidate-count"),
+                        trainer)
+                .only(mayStore);
         List<TextScores> heldOut = IntStream.range(0, 2)
                 .mapToObj(half -> fit(fitter, r -> rows.get(r).half != half))
                 .toList();

@@ -1,24 +1,21 @@
 package org.parasift.train.internal.text;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 
 /**
  * MinHash sketches of a model's training articles, stored in its manifest so that evaluations can exclude them.
  *
- * <p>A sketch is the {@value #SIZE} smallest shingle hashes of an article; the text cannot be reconstructed from it.
+ * <p>A sketch is the {@value #SIZE} smallest shingle hashes of an article. Its ID is not stored.
  * Two articles are near-duplicates if they share half of the hashes that both sketches cover. A text of one short
  * paragraph matches only texts that are nearly the same as a whole. {@link #toString} writes
  * one line per article, and {@link #parse} reads them back.
@@ -32,26 +29,21 @@ public final class Sketches {
     /** A sketch that reaches beyond this quarter of the hash range has fewer than about 64 shingles. */
     private static final int SNIPPET = 1 << 30;
 
-    private static final Pattern QUOTING = Pattern.compile("[^!-~]|://");
+    private final List<int[]> sketches;
 
-    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
-
-    private final SortedMap<String, int[]> sketches;
-
-    private Sketches(SortedMap<String, int[]> sketches) {
+    private Sketches(List<int[]> sketches) {
         this.sketches = sketches;
     }
 
-    /** Sketches articles, which must have distinct IDs. */
+    /** Sketches articles. */
     public static Sketches of(List<Article> articles) {
-        TreeMap<String, int[]> sketches = new TreeMap<>();
-        articles.forEach(article -> sketches.put(storedId(article.id()), sketch(article)));
-        return new Sketches(sketches);
+        return new Sketches(articles.stream().map(Sketches::sketch).toList());
     }
 
-    /** Hashes an ID that may quote its article: a headline or a URL. */
-    private static String storedId(String id) {
-        return QUOTING.matcher(id).find() ? Hashes.sha256(id.getBytes(StandardCharsets.UTF_8)) : id;
+    /** Returns these sketches and further ones. */
+    public Sketches plus(Sketches other) {
+        return new Sketches(
+                Stream.concat(sketches.stream(), other.sketches.stream()).toList());
     }
 
     /** Returns the IDs of the given articles that are near-duplicates of a sketched one, in order. */
@@ -65,7 +57,7 @@ public final class Sketches {
             }
         }
         boolean[] isCopy = new boolean[own.size()];
-        for (int[] known : sketches.values()) {
+        for (int[] known : sketches) {
             for (int hash : known) {
                 for (int a : byHash.getOrDefault(hash, List.of())) {
                     isCopy[a] = isCopy[a] || same(own.get(a), known);
@@ -123,7 +115,7 @@ public final class Sketches {
 
     /** Parses the output of {@link #toString}. Throws {@link IllegalArgumentException} for a malformed line. */
     public static Sketches parse(String text) {
-        TreeMap<String, int[]> sketches = new TreeMap<>();
+        List<int[]> sketches = new ArrayList<>();
         for (String line : text.lines().toList()) {
             int space = line.lastIndexOf(' ');
             byte[] bytes = space < 0 ? new byte[1] : Base64.getDecoder().decode(line.substring(space + 1));
@@ -132,22 +124,26 @@ public final class Sketches {
             }
             int[] hashes = new int[bytes.length / 4];
             ByteBuffer.wrap(bytes).asIntBuffer().get(hashes);
-            sketches.put(line.substring(0, space), hashes);
+            sketches.add(hashes);
         }
         return new Sketches(sketches);
     }
 
+    /** Returns the distinct sketches as numbered lines, whose order does not depend on that of the articles. */
     @Override
     public String toString() {
+        List<String> lines =
+                sketches.stream().map(Sketches::encoded).distinct().sorted().toList();
         StringBuilder text = new StringBuilder();
-        sketches.forEach((id, hashes) -> {
-            ByteBuffer bytes = ByteBuffer.allocate(4 * hashes.length);
-            bytes.asIntBuffer().put(hashes);
-            text.append(LINE_BREAK.matcher(id).replaceAll(" "))
-                    .append(' ')
-                    .append(Base64.getEncoder().encodeToString(bytes.array()))
-                    .append('\n');
-        });
+        for (int line = 0; line < lines.size(); line++) {
+            text.append(line + 1).append(' ').append(lines.get(line)).append('\n');
+        }
         return text.toString();
+    }
+
+    private static String encoded(int[] hashes) {
+        ByteBuffer bytes = ByteBuffer.allocate(4 * hashes.length);
+        bytes.asIntBuffer().put(hashes);
+        return Base64.getEncoder().encodeToString(bytes.array());
     }
 }

@@ -37,7 +37,7 @@ public final class TopicTraining {
             margins.put(language, 0.0);
         }
         return new WordTraining(new WordGroups(""), 2, settings)
-                .fit(balanced)
+                .fitPrivate(balanced)
                 .withSubwords(subwords.quantized(), known && !UNSPACED.contains(language) ? language : "", margins)
                 .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"))
                 .named(name);

@@ -4,12 +4,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.fit.CommonFeatures;
 import org.parasift.train.internal.settings.Settings;
 
 /** Fits the word model: logistic regression on {@link ArticleWords}, without an intercept. */
@@ -32,7 +37,24 @@ public final class WordTraining {
 
     /** Returns a model with both thresholds at 0.5. */
     public TopicModel fit(List<TopicArticle> articles) {
-        IdfTable idf = idf(articles);
+        return fit(articles, key -> true);
+    }
+
+    /** Returns a model of private articles, which has only the words that a model {@linkplain CommonFeatures may store}. */
+    TopicModel fitPrivate(List<TopicArticle> articles) {
+        List<Example> texts = articles.stream()
+                .map(article -> Example.ofText(
+                        article.id(),
+                        ParagraphSplitter.trim(article.text()),
+                        article.label().text(),
+                        ""))
+                .toList();
+        AnalyzedPage page = new AnalyzedPage();
+        return fit(articles, CommonFeatures.in(texts, row -> keys(articles.get(row), page)));
+    }
+
+    private TopicModel fit(List<TopicArticle> articles, LongPredicate mayStore) {
+        IdfTable idf = idf(articles, mayStore);
         if (idf.size() == 0) {
             return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
         }
@@ -55,15 +77,13 @@ public final class WordTraining {
     }
 
     /** Computes the square root of the idf, for words that are frequent enough or belong to a group. */
-    private IdfTable idf(List<TopicArticle> articles) {
+    private IdfTable idf(List<TopicArticle> articles, LongPredicate mayStore) {
         AnalyzedPage page = new AnalyzedPage();
         Map<Long, Integer> frequency = new HashMap<>();
         for (TopicArticle article : articles) {
-            FeatureBuffer counts = words.count(TopicRegression.open(article.text(), page), article.title());
-            for (int i = 0; i < counts.size(); i++) {
-                frequency.merge(counts.key(i), 1, Integer::sum);
-            }
+            keys(article, page).filter(mayStore).forEach(key -> frequency.merge(key, 1, Integer::sum));
         }
+
         groups.keys().forEach(key -> frequency.merge(key, minDocumentFrequency, Math::max));
         frequency.values().removeIf(documents -> documents < minDocumentFrequency);
         long[] keys = frequency.keySet().stream().mapToLong(Long::longValue).toArray();
@@ -75,6 +95,11 @@ public final class WordTraining {
             weights[i] = (float) (Math.sqrt(idf / typicalIdf) * (groups.isCountry(keys[i]) ? countryScale : 1));
         }
         return IdfTable.of(keys, weights);
+    }
+
+    private LongStream keys(TopicArticle article, AnalyzedPage page) {
+        FeatureBuffer counts = words.count(TopicRegression.open(article.text(), page), article.title());
+        return IntStream.range(0, counts.size()).mapToLong(counts::key);
     }
 
     /** Returns a row with one column per word, followed by one per group. */

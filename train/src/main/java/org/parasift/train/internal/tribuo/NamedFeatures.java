@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -24,15 +25,18 @@ public final class NamedFeatures {
         return recipe.compile();
     }
 
-    /** Returns a new list, sorted by name. */
-    public static List<Feature> of(Extractor extractor, AnalyzedPage page, int paragraph, String prefix) {
+    /** Returns a new list of the features with selected keys, sorted by name. */
+    public static List<Feature> of(
+            Extractor extractor, AnalyzedPage page, int paragraph, String prefix, LongPredicate selected) {
         FeatureBuffer vector = new FeatureBuffer();
         KeyNames names = new KeyNames();
         extractor.extract(page, paragraph, vector);
         extractor.extract(page, paragraph, names);
         SortedMap<String, Double> values = new TreeMap<>();
         for (int i = 0; i < vector.size(); i++) {
-            values.merge(prefix + names.name(vector.key(i)), (double) vector.value(i), Double::sum);
+            if (selected.test(vector.key(i))) {
+                values.merge(prefix + names.name(vector.key(i)), (double) vector.value(i), Double::sum);
+            }
         }
         List<Feature> features = new ArrayList<>();
         values.forEach((name, value) -> features.add(new Feature(name, value)));

@@ -3,9 +3,11 @@ package org.parasift.train.internal.tribuo;
 import com.oracle.labs.mlrg.olcut.provenance.ObjectProvenance;
 import com.oracle.labs.mlrg.olcut.provenance.Provenance;
 import com.oracle.labs.mlrg.olcut.provenance.primitives.StringProvenance;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -14,6 +16,7 @@ import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.text.Hashes;
 import org.tribuo.DataSource;
 import org.tribuo.Example;
 import org.tribuo.Feature;
@@ -32,10 +35,18 @@ public final class RowDataSource implements DataSource<Label> {
 
     private final List<org.parasift.train.corpus.Example> rows;
     private final Extractor extractor;
+    private final LongPredicate selected;
     private final DataSourceProvenance provenance;
 
     /** Creates a source for some rows of a corpus, skipping unsure ones. The recipe must not need an IDF. */
     public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, Recipe recipe) {
+        this(corpus, rows, recipe, key -> true);
+    }
+
+    /** Creates a source whose examples have only the features with selected keys. */
+    public RowDataSource(
+            Corpus corpus, List<org.parasift.train.corpus.Example> rows, Recipe recipe, LongPredicate selected) {
+        this.selected = selected;
         this.rows = rows.stream().filter(row -> row.isCounted()).toList();
         this.extractor = NamedFeatures.compile(recipe);
         String files = corpus.sha256ByFile().toString().replace('\n', ' ');
@@ -66,15 +77,25 @@ public final class RowDataSource implements DataSource<Label> {
         AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         return IntStream.range(0, article.paragraphs().size())
-                .mapToObj(paragraph -> example(LabelFactory.UNKNOWN_LABEL, extractor, page, paragraph))
-                .map(FeatureAliases::forPrediction)
+                .mapToObj(paragraph -> features(extractor, page, paragraph, key -> true))
+                .<Example<Label>>map(features -> new ArrayExample<>(LabelFactory.UNKNOWN_LABEL, withAliases(features)))
                 .toList();
     }
 
-    private static Example<Label> example(Label label, Extractor extractor, AnalyzedPage page, int paragraph) {
-        List<Feature> features = NamedFeatures.of(extractor, page, paragraph, "");
+    /** Stored models of release 2.0.0 know a rare feature by a hash of its name. A model ignores the names that it does not know. */
+    private static List<Feature> withAliases(List<Feature> features) {
+        List<Feature> all = new ArrayList<>(features);
+        for (Feature feature : features) {
+            all.add(new Feature("key:" + Long.toHexString(Hashes.ofName(feature.getName())), feature.getValue()));
+        }
+        return all;
+    }
+
+    private static List<Feature> features(
+            Extractor extractor, AnalyzedPage page, int paragraph, LongPredicate selected) {
+        List<Feature> features = NamedFeatures.of(extractor, page, paragraph, "", selected);
         features.add(new Feature("constant", 1));
-        return new ArrayExample<>(label, features);
+        return features;
     }
 
     @Override
@@ -89,7 +110,7 @@ public final class RowDataSource implements DataSource<Label> {
         if (r == 0 || !row.article().equals(rows.get(r - 1).article())) {
             page.open(row.article(), extractor.tokenizer());
         }
-        return example(new Label(row.label()), extractor, page, row.paragraph());
+        return new ArrayExample<>(new Label(row.label()), features(extractor, page, row.paragraph(), selected));
     }
 
     @Override

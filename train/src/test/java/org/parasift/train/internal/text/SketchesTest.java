@@ -68,14 +68,14 @@ class SketchesTest {
     }
 
     @Test
-    void headlinesAndUrlsAreNotStoredAsIds() {
+    void idsAreNotStored() {
         List<Article> articles = Stream.of("a-17", "Ottoline leaves town", "https://news.example/ottoline-leaves")
-                .map(id -> Article.of(id, List.of("The talks resumed.")))
+                .map(id -> Article.of(id, List.of("The talks on " + id + " resumed.")))
                 .toList();
 
         assertThat(Sketches.of(articles).toString())
                 .hasLineCount(3)
-                .contains("a-17 ")
+                .doesNotContain("a-17")
                 .doesNotContainIgnoringCase("ottoline");
     }
 
