@@ -45,19 +45,10 @@ public final class WeightSections {
                 }
             }
         } else if (packed) {
-            to.writeBlock(PackedWeights.pack(bytes(weights), weights.outputs()));
+            to.writeBlock(PackedWeights.pack(weights.levels(), weights.outputs()));
         } else {
-            to.write(bytes(weights));
+            to.write(weights.levels());
         }
-    }
-
-    private static byte[] bytes(LinearWeights weights) {
-        int columns = weights.outputs();
-        byte[] bytes = new byte[Math.multiplyExact(weights.rows(), columns)];
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) weights.quantization().toByte(weights.weight(i / columns, i % columns), i % columns);
-        }
-        return bytes;
     }
 
     public static LinearWeights readWeights(ModelReader from, Optional<IdfTable> idf) {

@@ -43,6 +43,28 @@ class PackedWeightsTest {
     }
 
     @Test
+    void everyWeightSurvivesAmongZerosAtAnyBitPosition() {
+        for (int weight = Byte.MIN_VALUE; weight <= Byte.MAX_VALUE; weight++) {
+            for (int position = 0; position <= Long.SIZE; position++) {
+                byte[] weights = new byte[400];
+                weights[position] = (byte) weight;
+                weights[weights.length - 1] = (byte) weight;
+                assertThat(PackedWeights.unpack(PackedWeights.pack(weights, 1), weights.length, 1))
+                        .isEqualTo(weights);
+            }
+        }
+    }
+
+    @Test
+    void aCodeBeyondEightBitsIsRejected() {
+        byte[] ones = new byte[40];
+        Arrays.fill(ones, 1, ones.length, (byte) -1);
+        assertThatThrownBy(() -> PackedWeights.unpack(ones, 1, 1)).hasMessage("packed weight 0 is too large");
+        assertThatThrownBy(() -> PackedWeights.unpack(new byte[] {7, (byte) 0b11000000, 0}, 1, 1))
+                .hasMessage("packed weight 0 is too large");
+    }
+
+    @Test
     void malformedInputIsRejected() {
         byte[] packed = PackedWeights.pack(new byte[] {5, -3, 100, 0, 1, 2}, 2);
         for (int size = 0; size < packed.length; size++) {

@@ -58,8 +58,10 @@ public final class Column {
     /** Adds the indicator features of a value. */
     public void flags(float value, FeatureBuffer into) {
         if (limits.length == 0) {
-            if (value != 0) {
-                into.add(flagKeys[0], continuous ? value : 1);
+            if (value != 0 && continuous) {
+                into.append(flagKeys[0], value);
+            } else if (value != 0) {
+                into.add(flagKeys[0], 1);
             }
             return;
         }

@@ -1,6 +1,5 @@
 package org.parasift.features.internal.family;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
@@ -62,27 +61,22 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
 
     @Override
     public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
-        fillSigned(page.text(), paragraph, into, at);
+        fillSigned(page, paragraph, into, at);
         if (!signed) {
             splitBySign(table.dimensions(), into, at);
         }
     }
 
     /** Writes the vector of a sentence encoder, or the sum of the words' vectors, scaled to a fixed length. */
-    private void fillSigned(ArticleText text, int paragraph, float[] into, int at) {
+    private void fillSigned(AnalyzedPage page, int paragraph, float[] into, int at) {
+        ArticleText text = page.text();
         int end = at + table.dimensions();
         SentenceEncoder encoder = table.encoder().orElse(null);
         if (encoder != null) {
             encoder.fill(new String(text.chars(), text.start(paragraph), text.length(paragraph)), into, at);
         } else {
-            Arrays.fill(into, at, end, 0);
-            table.subwords()
-                    .split(
-                            text.chars(),
-                            text.tokens(),
-                            text.firstToken(paragraph),
-                            text.endToken(paragraph),
-                            (row, wordStart, wordEnd) -> table.add(row, 1, into, at));
+            page.vectorSum()
+                    .write(table, page.entries(), text.firstToken(paragraph), text.endToken(paragraph), into, at);
         }
         double squares = 0;
         for (int i = at; i < end; i++) {

@@ -20,6 +20,7 @@ import org.parasift.features.internal.text.ParagraphLayout;
 import org.parasift.features.internal.text.ShapeCounter;
 import org.parasift.features.internal.text.Vocabulary;
 import org.parasift.features.internal.text.WordTable;
+import org.parasift.features.internal.vectors.VectorSum;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -73,6 +74,7 @@ public final class AnalyzedPage {
 
     private Tokenizer tokenizer = Tokenizer.standard();
     private @Nullable DenseAnalyses dense;
+    private @Nullable VectorSum vectorSum;
     private @Nullable Object reader;
     private @Nullable WordTable lexicon;
     private @Nullable LineCounts seenLines;
@@ -196,6 +198,13 @@ public final class AnalyzedPage {
     public ArticleText text() {
         require(Analysis.TOKENS);
         return text;
+    }
+
+    public VectorSum vectorSum() {
+        if (vectorSum == null) {
+            vectorSum = new VectorSum();
+        }
+        return vectorSum;
     }
 
     public ShapeCounter shapeCounter() {

@@ -22,13 +22,16 @@ public final class FeatureBuffer {
     private int[] slots;
 
     private int base;
-    /** The index in which all features have been looked up, or null. */
+    /** The index in which the first {@link #foundSize} features have been looked up, or null. */
     private @Nullable KeyIndex found;
+
+    private int foundSize;
 
     /** The lookup result for each feature. */
     private long[] entries = new long[0];
 
     private float[] columns = new float[0];
+    private final KnownFeatures known = new KnownFeatures();
 
     /** Creates an empty vector. */
     public FeatureBuffer() {
@@ -84,13 +87,18 @@ public final class FeatureBuffer {
      */
     public void find(KeyTable table) {
         KeyIndex index = table.index();
-        if (found != index) {
-            if (entries.length < size) {
-                entries = new long[keys.length];
-            }
-            index.find(keys, 0, size, entries);
-            found = index;
+        if (entries.length < size) {
+            entries = Arrays.copyOf(entries, keys.length);
         }
+        index.find(keys, found == index ? foundSize : 0, size, entries);
+        found = index;
+        foundSize = size;
+    }
+
+    /** Returns the features that the last {@link #find} found. The next call overwrites them. */
+    public KnownFeatures known() {
+        known.select(Objects.requireNonNull(found), entries, values, size);
+        return known;
     }
 
     /**
@@ -114,6 +122,7 @@ public final class FeatureBuffer {
     /** Removes all features and keeps the buffers. */
     public void clear() {
         found = null;
+        foundSize = 0;
         base += size;
         size = 0;
         if (base > Integer.MAX_VALUE / 2) {
@@ -143,6 +152,7 @@ public final class FeatureBuffer {
         keys[size] = key;
         entries[size] = entry;
         values[size] = value;
+        foundSize = size + 1;
         return size++;
     }
 
@@ -174,9 +184,8 @@ public final class FeatureBuffer {
         if (idf != null) {
             find(idf.table());
         }
-        boolean counts = weighting.tf() == Weighting.Tf.COUNT;
         for (int i = 0; i < size; i++) {
-            float value = counts ? values[i] : weighting.of(values[i]);
+            float value = weighting.of(values[i]);
             if (idf != null) {
                 value *= idf.weight(row(i) - 1);
             }
@@ -199,8 +208,8 @@ public final class FeatureBuffer {
         return columns;
     }
 
-    private void append(long key, float value) {
-        found = null;
+    /** Adds a feature that the vector does not have, and that will not be added again. This skips the hash set. */
+    public void append(long key, float value) {
         keys[size] = key;
         values[size] = value;
         size++;

@@ -5,7 +5,10 @@ import org.parasift.features.internal.hash.KeyTable;
 /** Inverse document frequencies of sparse features. Unknown features have weight 0. Immutable and thread-safe. */
 public final class IdfTable {
     private final long[] keys;
+
+    /** The weight 0 of unknown features, which saves an unpredictable branch, and then one weight per key. */
     private final float[] weights;
+
     private final KeyTable table;
     private final Steps steps;
 
@@ -15,7 +18,8 @@ public final class IdfTable {
 
     private IdfTable(long[] keys, float[] weights, Steps steps, KeyTable table) {
         this.keys = keys;
-        this.weights = weights;
+        this.weights = new float[weights.length + 1];
+        System.arraycopy(weights, 0, this.weights, 1, weights.length);
         this.steps = steps;
         this.table = table;
     }
@@ -147,7 +151,7 @@ public final class IdfTable {
      * @param i the row
      */
     public float weight(int i) {
-        return i < 0 ? 0 : weights[i];
+        return weights[i + 1];
     }
 
     /** {@return the quantization of keys and weights} */

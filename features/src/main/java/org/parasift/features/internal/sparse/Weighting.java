@@ -20,6 +20,15 @@ public record Weighting(Tf tf, boolean idf, boolean l2) {
         SUBLINEAR
     }
 
+    /** The sublinear frequency of the common counts, because the logarithm is slow. */
+    private static final float[] SUBLINEAR_OF_COUNT = new float[256];
+
+    static {
+        for (int count = 0; count < SUBLINEAR_OF_COUNT.length; count++) {
+            SUBLINEAR_OF_COUNT[count] = sublinear(count);
+        }
+    }
+
     /** Binary features. */
     public static final Weighting BINARY = new Weighting(Tf.BINARY, false, false);
 
@@ -53,6 +62,14 @@ public record Weighting(Tf tf, boolean idf, boolean l2) {
         if (tf == Tf.COUNT) {
             return count;
         }
-        return tf == Tf.BINARY || count == 1 ? 1 : (float) (1 + StrictMath.log(count));
+        if (tf == Tf.BINARY) {
+            return 1;
+        }
+        int whole = (int) count & (SUBLINEAR_OF_COUNT.length - 1);
+        return whole == count ? SUBLINEAR_OF_COUNT[whole] : sublinear(count);
+    }
+
+    private static float sublinear(float count) {
+        return (float) (1 + StrictMath.log(count));
     }
 }

@@ -39,7 +39,8 @@ public final class WordEntries {
         ENGLISH_ROW,
         VECTOR_SUBWORDS,
         TOPIC_SUBWORDS,
-        CONTENT_SUBWORDS
+        CONTENT_SUBWORDS,
+        TABLE_SUBWORDS
     }
 
     /** The table that each field was filled from. */

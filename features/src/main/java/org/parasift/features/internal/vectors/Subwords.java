@@ -47,9 +47,14 @@ public final class Subwords {
      * @param entry a word or part of a word
      */
     public static long key(String entry) {
-        return entry.startsWith(String.valueOf(WORD_START))
-                ? Tokenizer.hash(entry.substring(1))
-                : FeatureKeys.mix(Tokenizer.hash(entry), INSIDE_WORD);
+        return key(entry.toCharArray(), 0, entry.length());
+    }
+
+    /** Returns the key of the entry in a range of characters. */
+    static long key(char[] chars, int start, int end) {
+        return start < end && chars[start] == WORD_START
+                ? Tokenizer.hash(chars, start + 1, end)
+                : FeatureKeys.mix(Tokenizer.hash(chars, start, end), INSIDE_WORD);
     }
 
     /** Tests whether a feature key is that of a single word which is an entry. */

@@ -14,6 +14,15 @@ final class VectorPatch {
     /** The values that the 2-bit codes of a patch stand for. */
     private static final int[] LEVELS = {-7, -2, 2, 7};
 
+    /** The two 4-bit values that each pair of codes stands for. */
+    private static final byte[] PAIRS = new byte[LEVELS.length * LEVELS.length];
+
+    static {
+        for (int codes = 0; codes < PAIRS.length; codes++) {
+            PAIRS[codes] = (byte) (LEVELS[codes >> 2] << 4 | (LEVELS[codes & 3] & 0xF));
+        }
+    }
+
     private VectorPatch() {}
 
     /** Returns the base table with some rows replaced and others appended. Its dimension is a multiple of 4. */
@@ -38,35 +47,29 @@ final class VectorPatch {
         ByteBuffer out = ByteBuffer.allocate(baseBytes.length + growth);
         out.putInt(signature).putInt(dimensions).putInt(rows).put(splitsWords);
         out.putInt(baseEntries.length + addedEntries.length).put(baseEntries).put(addedEntries);
-        for (int row = 0; row < rows; row++) {
-            float scale = row < baseRows ? base.getFloat() : 0;
-            out.putFloat(changed.get(row) ? patch.getFloat() : scale);
-        }
-        byte[] values = new byte[rowSize];
-        for (int row = 0; row < rows; row++) {
-            if (row < baseRows) {
-                base.get(values);
-            }
-            if (changed.get(row)) {
-                widen(patch, values);
-            }
-            out.put(values);
+        int firstScale = out.position();
+        int firstRow = firstScale + rows * Float.BYTES;
+        out.put(firstScale, baseBytes, base.position(), baseRows * Float.BYTES);
+        out.put(firstRow, baseBytes, base.position() + baseRows * Float.BYTES, baseRows * rowSize);
+
+        int scaleAt = patch.position();
+        int codesAt = scaleAt + changed.cardinality() * Float.BYTES;
+        for (int row = changed.nextSetBit(0); row >= 0; row = changed.nextSetBit(row + 1)) {
+            System.arraycopy(patchBytes, scaleAt, out.array(), firstScale + row * Float.BYTES, Float.BYTES);
+            widen(patchBytes, codesAt, out.array(), firstRow + row * rowSize, rowSize / 2);
+            scaleAt += Float.BYTES;
+            codesAt += rowSize / 2;
         }
         return out.array();
     }
 
-    /** Reads a row of 2-bit codes as 4-bit values. */
-    private static void widen(ByteBuffer patch, byte[] values) {
-        for (int i = 0; i < values.length; i += 2) {
-            int codes = patch.get();
-            values[i] = pair(codes >> 4);
-            values[i + 1] = pair(codes);
+    /** Copies a number of bytes with 2-bit codes as 4-bit values. */
+    private static void widen(byte[] codes, int from, byte[] values, int to, int count) {
+        for (int i = 0; i < count; i++) {
+            int four = codes[from + i];
+            values[to + 2 * i] = PAIRS[four >> 4 & 0xF];
+            values[to + 2 * i + 1] = PAIRS[four & 0xF];
         }
-    }
-
-    /** Returns the values of the two lowest codes. */
-    private static byte pair(int codes) {
-        return (byte) (LEVELS[codes >> 2 & 3] << 4 | (LEVELS[codes & 3] & 0xF));
     }
 
     /** Reads a size and that many bytes. */

@@ -57,6 +57,7 @@ public final class VectorTable {
     /** The offset in {@link #bytes} of the first row. */
     private final int firstRow;
 
+    private final DecodedRows decoded;
     private final Subwords subwords;
     private final @Nullable SentenceEncoder encoder;
 
@@ -68,6 +69,7 @@ public final class VectorTable {
         keys = new long[0];
         scales = new float[0];
         firstRow = 0;
+        decoded = new DecodedRows(0, dimensions);
         subwords = new Subwords(KeyTable.of(keys), false);
     }
 
@@ -85,16 +87,36 @@ public final class VectorTable {
         require(
                 rows >= 1 && textSize >= 0 && textSize + (long) rows * (Float.BYTES + rowSize()) == in.remaining(),
                 "its size does not match its header");
-        String[] entries = new String(bytes, in.position(), textSize, UTF_8).split("\n", rows + 1);
-        require(entries.length == rows, "the number of words does not match its header");
-        keys = Arrays.stream(entries).mapToLong(Subwords::key).toArray();
+        keys = keys(new String(bytes, in.position(), textSize, UTF_8).toCharArray(), rows);
         scales = new float[rows];
         in.position(in.position() + textSize).asFloatBuffer().get(scales);
         for (float scale : scales) {
             require(Math.abs(scale) < 1e9, "a vector is too long");
         }
         firstRow = in.position() + rows * Float.BYTES;
+        decoded = new DecodedRows(rows, dimensions);
         subwords = new Subwords(KeyTable.of(keys), splitsWords);
+    }
+
+    /** Returns the key of each line. The last line has no line break. */
+    private static long[] keys(char[] entries, int rows) {
+        long[] keys = new long[rows];
+        int start = 0;
+        for (int row = 0; row < rows; row++) {
+            int end = lineEnd(entries, start);
+            require((end == entries.length) == (row == rows - 1), "the number of words does not match its header");
+            keys[row] = Subwords.key(entries, start, end);
+            start = end + 1;
+        }
+        return keys;
+    }
+
+    private static int lineEnd(char[] text, int start) {
+        int end = start;
+        while (end < text.length && text[end] != '\n') {
+            end++;
+        }
+        return end;
     }
 
     /**
@@ -243,6 +265,19 @@ public final class VectorTable {
         }
     }
 
+    /** Returns a row's vector, which must not be modified. It may be written to a spare array of the same dimension. */
+    float[] vector(int row, float[] spare) {
+        float[] kept = decoded.get(row);
+        return kept != null ? kept : decode(row, spare);
+    }
+
+    private float[] decode(int row, float[] into) {
+        Arrays.fill(into, 0);
+        add(row, 1, into, 0);
+        decoded.offer(row, into);
+        return into;
+    }
+
     /** {@return the table in its file format} */
     public byte[] toBytes() {
         return bytes.clone();
@@ -281,10 +316,21 @@ public final class VectorTable {
                 throw new IllegalArgumentException("the vector table " + name
                         + " is not on the class path (add the dependency org.parasift:parasift-vectors)");
             }
-            return in.readAllBytes();
+            return readAll(in);
         } catch (IOException e) {
             throw new UncheckedIOException("reading the built-in vectors", e);
         }
+    }
+
+    /** Reads into an array of the final size if the stream knows it, as that of a jar or a file does. */
+    private static byte[] readAll(InputStream in) throws IOException {
+        byte[] expected = new byte[in.available()];
+        int size = in.readNBytes(expected, 0, expected.length);
+        byte[] rest = in.readAllBytes();
+        if (size == expected.length && rest.length == 0) {
+            return expected;
+        }
+        return ByteBuffer.allocate(size + rest.length).put(expected, 0, size).put(rest).array();
     }
 
     private static String entry(String word, Tokens tokens) {

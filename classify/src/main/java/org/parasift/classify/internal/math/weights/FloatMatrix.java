@@ -22,6 +22,17 @@ final class FloatMatrix implements WeightMatrix {
     }
 
     @Override
+    public byte[] levels(Quantization quantization) {
+        byte[] levels = new byte[weights.length - columns];
+        for (int start = 0; start < levels.length; start += columns) {
+            for (int column = 0; column < columns; column++) {
+                levels[start + column] = (byte) quantization.toByte(weights[columns + start + column], column);
+            }
+        }
+        return levels;
+    }
+
+    @Override
     public void score(double[] bias, FeatureBuffer vector, double[] into) {
         int column = 0;
         for (; column + 3 < columns; column += 4) {

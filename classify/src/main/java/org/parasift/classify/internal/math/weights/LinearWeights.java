@@ -58,7 +58,10 @@ public final class LinearWeights {
         return new LinearWeights(bias, keys, matrix, InlineWeights.bytes(weights, quantization), quantization);
     }
 
-    /** Creates a model from distinct keys in ascending unsigned order and row-major 8-bit weights before scaling. */
+    /**
+     * Creates a model from distinct keys in ascending unsigned order and row-major 8-bit weights before scaling. It keeps
+     * both arrays.
+     */
     public static LinearWeights quantized(double[] bias, long[] keys, byte[] levels, Quantization quantization) {
         requireSize(bias, keys, levels.length);
         float[] scales = new float[bias.length];
@@ -132,6 +135,11 @@ public final class LinearWeights {
 
     public float weight(int row, int column) {
         return weights.weight(row + 1, column);
+    }
+
+    /** Returns the row-major 8-bit weights of a quantized model before scaling, which must not be modified. */
+    public byte[] levels() {
+        return weights.levels(quantization);
     }
 
     public boolean has(long key) {

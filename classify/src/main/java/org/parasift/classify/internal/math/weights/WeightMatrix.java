@@ -6,6 +6,9 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
 interface WeightMatrix {
     float weight(int row, int column);
 
+    /** Returns the row-major 8-bit weights before scaling, without row 0. They must not be modified. */
+    byte[] levels(Quantization quantization);
+
     /** Writes each column's bias plus the sum of value times weight, for a vector whose rows have been looked up. */
     void score(double[] bias, FeatureBuffer vector, double[] into);
 
