@@ -10,18 +10,16 @@ import org.parasift.features.internal.sparse.KeyNames;
  *
  * <p>Tree models read the number. Linear models read one indicator for each limit that the number is below, such as {@code
  * shape:chars<40}. A column without limits is itself an indicator, present when it is not zero. The dimensions of a
- * pretrained vector are the exception: linear models read their values.
+ * pretrained vector are the exception: linear models read their values, under the names of their columns.
  */
 public final class Column {
     private final String name;
     private final float[] limits;
     private final String[] flagNames;
     private final long[] flagKeys;
-    private final boolean continuous;
 
-    private Column(String name, float[] limits, boolean continuous) {
+    private Column(String name, float[] limits) {
         this.name = name;
-        this.continuous = continuous;
         this.limits = limits;
         this.flagNames = new String[Math.max(1, limits.length)];
         Arrays.setAll(flagNames, i -> limits.length == 0 ? name : name + "<" + readable(limits[i]));
@@ -30,12 +28,7 @@ public final class Column {
 
     /** Creates a column without limits, for indicators or for numbers that are usually 0. */
     static Column flag(String name) {
-        return new Column(name, new float[0], false);
-    }
-
-    /** Creates a column whose value linear models read unchanged. */
-    static Column value(String name) {
-        return new Column(name, new float[0], true);
+        return new Column(name, new float[0]);
     }
 
     /** Creates a column with ascending limits. */
@@ -47,7 +40,7 @@ public final class Column {
         for (int i = 0; i < limits.length; i++) {
             floats[i] = (float) limits[i];
         }
-        return new Column(name, floats, false);
+        return new Column(name, floats);
     }
 
     /** {@return the name, such as {@code shape:chars}} */
@@ -58,9 +51,7 @@ public final class Column {
     /** Adds the indicator features of a value. */
     public void flags(float value, FeatureBuffer into) {
         if (limits.length == 0) {
-            if (value != 0 && continuous) {
-                into.append(flagKeys[0], value);
-            } else if (value != 0) {
+            if (value != 0) {
                 into.add(flagKeys[0], 1);
             }
             return;

@@ -55,7 +55,7 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
         return (signed ? List.of("") : List.of("+", "-"))
                 .stream()
                         .flatMap(sign ->
-                                IntStream.range(0, dimensions).mapToObj(d -> Column.value("vector:" + d + sign)))
+                                IntStream.range(0, dimensions).mapToObj(d -> Column.flag("vector:" + d + sign)))
                         .toList();
     }
 

@@ -14,6 +14,7 @@ import org.parasift.features.internal.family.SparseFamily;
 import org.parasift.features.internal.family.TermColumns;
 import org.parasift.features.internal.family.TextScoreColumns;
 import org.parasift.features.internal.family.VectorColumns;
+import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
@@ -39,6 +40,11 @@ public final class Extractor {
     private final int[] firstColumn;
 
     private final Column[] columns;
+
+    /** The keys of the columns of the pretrained vector, which start at {@link #firstDimension}; empty if there is none. */
+    private final long[] dimensionKeys;
+
+    private final int firstDimension;
     private final List<String> termNames = new ArrayList<>();
     /** The position of each term's key in {@link #termNames}. */
     private final Map<Long, Integer> terms = new HashMap<>();
@@ -70,14 +76,21 @@ public final class Extractor {
         this.columnFamilies = denseFamilies.toArray(new DenseFamily[0]);
         this.firstColumn = firsts;
         this.columns = all.toArray(new Column[0]);
+        int vectors = denseFamilies.stream().map(Object::getClass).toList().indexOf(VectorColumns.class);
+        this.firstDimension = vectors < 0 ? 0 : firsts[vectors];
+        this.dimensionKeys = vectors < 0 ? new long[0] : keys(denseFamilies.get(vectors));
         this.lexicon = knowledge.lexicon().map(Lexicon::table).orElse(null);
         this.seenLines = knowledge.memory().map(LineMemory::counts).orElse(null);
         this.scorer = knowledge.scorer().orElse(null);
     }
 
+    private static long[] keys(DenseFamily family) {
+        return family.columns().stream().map(Column::name).mapToLong(FeatureKeys::of).toArray();
+    }
+
     /** {@return whether the recipe has pretrained vectors} */
     public boolean hasVectors() {
-        return Arrays.stream(columnFamilies).anyMatch(VectorColumns.class::isInstance);
+        return dimensionKeys.length > 0;
     }
 
     /** {@return the tokenizer with the recipe's tailorings} */
@@ -98,9 +111,17 @@ public final class Extractor {
         if (columns.length > 0) {
             float[] numbers = into.columns(columns.length);
             fillFamilies(page, paragraph, numbers);
-            for (int i = 0; i < columns.length; i++) {
-                columns[i].flags(numbers[i], into);
+            addIndicators(numbers, 0, firstDimension, into);
+            if (dimensionKeys.length > 0) {
+                into.appendDense(dimensionKeys, numbers, firstDimension);
             }
+            addIndicators(numbers, firstDimension + dimensionKeys.length, columns.length, into);
+        }
+    }
+
+    private void addIndicators(float[] numbers, int from, int to, FeatureBuffer into) {
+        for (int i = from; i < to; i++) {
+            columns[i].flags(numbers[i], into);
         }
     }
 

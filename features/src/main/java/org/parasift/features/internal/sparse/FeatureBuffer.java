@@ -32,6 +32,7 @@ public final class FeatureBuffer {
 
     private float[] columns = new float[0];
     private final KnownFeatures known = new KnownFeatures();
+    private final LastLookup dense = new LastLookup();
 
     /** Creates an empty vector. */
     public FeatureBuffer() {
@@ -178,6 +179,34 @@ public final class FeatureBuffer {
         }
     }
 
+    /**
+     * Appends the dense features whose values are not 0. The vector must not have them, and they must not be added again,
+     * because they skip the hash set. Their lookup is repeated only for another array of keys or another table.
+     *
+     * @param denseKeys their keys, which must never change
+     * @param from the index in {@code denseValues} of the first key's value
+     */
+    public void appendDense(long[] denseKeys, float[] denseValues, int from) {
+        while (size + denseKeys.length >= keys.length) {
+            grow();
+        }
+        if (entries.length < keys.length) {
+            entries = Arrays.copyOf(entries, keys.length);
+        }
+        KeyIndex index = foundSize == size ? found : null;
+        long[] denseEntries = dense.entries(denseKeys, index);
+        int end = size;
+        for (int i = 0; i < denseKeys.length; i++) {
+            float value = denseValues[from + i];
+            keys[end] = denseKeys[i];
+            values[end] = value;
+            entries[end] = denseEntries[i];
+            end += value != 0 ? 1 : 0;
+        }
+        size = end;
+        foundSize = index == null ? foundSize : end;
+    }
+
     /** Converts the counts to weights in place. */
     public void weigh(Weighting weighting, @Nullable IdfTable idf) {
         double squares = 0;
@@ -208,8 +237,7 @@ public final class FeatureBuffer {
         return columns;
     }
 
-    /** Adds a feature that the vector does not have, and that will not be added again. This skips the hash set. */
-    public void append(long key, float value) {
+    private void append(long key, float value) {
         keys[size] = key;
         values[size] = value;
         size++;
@@ -219,9 +247,9 @@ public final class FeatureBuffer {
     }
 
     private void grow() {
-        keys = Arrays.copyOf(keys, 2 * size);
-        values = Arrays.copyOf(values, 2 * size);
-        slots = new int[4 * size];
+        keys = Arrays.copyOf(keys, 2 * keys.length);
+        values = Arrays.copyOf(values, keys.length);
+        slots = new int[2 * keys.length];
         base = 0;
         int mask = slots.length - 1;
         for (int i = 0; i < size; i++) {

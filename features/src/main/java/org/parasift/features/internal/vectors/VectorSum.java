@@ -7,7 +7,7 @@ import org.parasift.features.internal.text.WordEntries;
 /** Sums the vectors of the subwords in a text, in their order. Reusable; owned by one thread. */
 public final class VectorSum {
     /** The number of vectors that one pass over the dimensions adds. */
-    private static final int GROUP = 4;
+    private static final int GROUP = 8;
 
     private final SubwordList subwords = new SubwordList();
     private final float[][] group = new float[GROUP][];
@@ -36,7 +36,7 @@ public final class VectorSum {
             for (int i = 0; i < GROUP; i++) {
                 group[i] = first + i < subwords.size() ? table.vector(rows[first + i], spare[i]) : zeros;
             }
-            add(group[0], group[1], group[2], group[3], sum);
+            addGroup();
         }
         System.arraycopy(sum, 0, into, at, sum.length);
     }
@@ -51,9 +51,18 @@ public final class VectorSum {
     }
 
     /** The compiler uses SIMD instructions only if all arrays have the same index, so the sum has an array of its own. */
-    private static void add(float[] a, float[] b, float[] c, float[] d, float[] sum) {
-        for (int i = 0; i < sum.length; i++) {
-            sum[i] = sum[i] + a[i] + b[i] + c[i] + d[i];
+    private void addGroup() {
+        float[] a = group[0];
+        float[] b = group[1];
+        float[] c = group[2];
+        float[] d = group[3];
+        float[] e = group[4];
+        float[] f = group[5];
+        float[] g = group[6];
+        float[] h = group[7];
+        float[] total = sum;
+        for (int i = 0; i < total.length; i++) {
+            total[i] = total[i] + a[i] + b[i] + c[i] + d[i] + e[i] + f[i] + g[i] + h[i];
         }
     }
 }

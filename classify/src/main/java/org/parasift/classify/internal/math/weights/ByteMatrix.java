@@ -59,51 +59,55 @@ final class ByteMatrix implements WeightMatrix {
     @Override
     public void score(double[] bias, FeatureBuffer vector, double[] into) {
         KnownFeatures features = vector.known();
-        int columns = scales.length;
-        if (columns < BLOCK) {
-            for (int column = 0; column < columns; column++) {
-                into[column] = scoreOne(bias, features, column);
-            }
+        if (scales.length == 1) {
+            into[0] = scoreOnlyColumn(bias[0], features);
             return;
         }
-        for (int column = 0; column < columns; column += BLOCK) {
-            scoreBlock(bias, features, Math.min(column, columns - BLOCK), into); // the last two may overlap
+        for (int column = 0; column < scales.length; column += BLOCK) {
+            scoreBlock(bias, features, column, into);
         }
     }
 
-    private double scoreOne(double[] bias, KnownFeatures features, int column) {
+    private double scoreOnlyColumn(double bias, KnownFeatures features) {
         int[] rows = features.rows();
         float[] values = features.values();
-        double score = bias[column];
+        double score = bias;
         for (int i = 0, size = features.size(); i < size; i++) {
-            score += (double) values[i] * (scales[column] * level(rows[i] * scales.length + column));
+            score += (double) values[i] * (scales[0] * level(rows[i]));
         }
         return score;
     }
 
-    /** Scores four columns at once. The sums stay in registers, and their additions overlap. */
-    private void scoreBlock(double[] bias, KnownFeatures features, int column, double[] into) {
+    /**
+     * Scores four columns at once. The sums stay in registers, and their additions overlap. A block that lacks columns repeats
+     * the last one.
+     */
+    private void scoreBlock(double[] bias, KnownFeatures features, int first, double[] into) {
         int[] rows = features.rows();
         float[] values = features.values();
-        double a = bias[column];
-        double b = bias[column + 1];
-        double c = bias[column + 2];
-        double d = bias[column + 3];
-        float scaleA = scales[column];
-        float scaleB = scales[column + 1];
-        float scaleC = scales[column + 2];
-        float scaleD = scales[column + 3];
+        int columns = scales.length;
+        int second = Math.min(first + 1, columns - 1);
+        int third = Math.min(first + 2, columns - 1);
+        int fourth = Math.min(first + 3, columns - 1);
+        double a = bias[first];
+        double b = bias[second];
+        double c = bias[third];
+        double d = bias[fourth];
+        float scaleA = scales[first];
+        float scaleB = scales[second];
+        float scaleC = scales[third];
+        float scaleD = scales[fourth];
         for (int i = 0, size = features.size(); i < size; i++) {
             double value = values[i];
-            int at = rows[i] * scales.length + column;
-            a += value * (scaleA * level(at));
-            b += value * (scaleB * level(at + 1));
-            c += value * (scaleC * level(at + 2));
-            d += value * (scaleD * level(at + 3));
+            int start = rows[i] * columns;
+            a += value * (scaleA * level(start + first));
+            b += value * (scaleB * level(start + second));
+            c += value * (scaleC * level(start + third));
+            d += value * (scaleD * level(start + fourth));
         }
-        into[column] = a;
-        into[column + 1] = b;
-        into[column + 2] = c;
-        into[column + 3] = d;
+        into[first] = a;
+        into[second] = b;
+        into[third] = c;
+        into[fourth] = d;
     }
 }
