@@ -55,6 +55,17 @@ def fitted():
         yield classifier
 
 
+@pytest.mark.parametrize(("texts", "labels"), [(TEXTS, LABELS), (MIXED, LABEL_LISTS)])
+def test_a_large_call_gets_the_same_labels_without_all_probabilities(monkeypatch, texts, labels):
+    with quick().fit(texts, labels) as classifier:
+        expected = list(classifier.predict([*texts, None]))
+        monkeypatch.setattr("parasift._classifier._MANY_PROBABILITIES", 1)
+        assert list(classifier.predict([*texts, None])) == expected
+        process = classifier._fitted.label_process._jvm.popen
+        assert "--all-probabilities" not in process.args
+    assert process.poll() is not None
+
+
 def test_it_predicts_one_label_per_text(fitted):
     assert fitted.classes_.tolist() == ["food", "space", "sport"]
     assert fitted.predict(NEW).tolist() == ["sport", "food", "space"]

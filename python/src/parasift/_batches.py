@@ -19,7 +19,7 @@ _MAX_BATCH_BYTES = 1 << 20
 _BATCHES_AHEAD = 4
 
 
-@dataclass(frozen=True)
+@dataclass(slots=True)  # a frozen one takes three times as long to create
 class Answer:
     """The line that answers a text, or the reason why the text could not be sent."""
 

@@ -13,7 +13,9 @@ from ._errors import not_fitted, warn
 from ._options import flags
 from ._process import Process
 
-_PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl", "--all-probabilities")
+_PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl")
+# Writing and parsing this many probabilities takes longer than starting a process that leaves them out.
+_MANY_PROBABILITIES = 400_000
 # Short texts are scored so quickly that Java would often wait for a smaller batch: 64 take a quarter longer.
 _BATCH_TEXTS = 256
 
@@ -28,16 +30,15 @@ class _Fitted:
     names: list[str]
     process: Process
     model_labels: tuple[str, ...] = ()  # pickles from before version 2.0 lack them
-
-    def results(self, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
-        answers = _batches.answers(self.process, zip(texts), _request, _batches.count(texts), _BATCH_TEXTS)
-        return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
+    label_process: Process | None = None  # answers without all probabilities; pickles from before version 3.0 lack it
 
     def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:
         indices = {name: index for index, name in enumerate(self.names)}
+        is_large = _batches.count(texts) * len(self.names) >= _MANY_PROBABILITIES
+        results = _results(self.label_process if is_large and self.label_process else self.process, texts)
         if self.form == "single":
-            return [[] if result["label"] is None else [indices[result["label"]]] for result in self.results(texts)]
-        return [sorted(indices[name] for name in result["labels"]) for result in self.results(texts)]
+            return [[] if result["label"] is None else [indices[result["label"]]] for result in results]
+        return [sorted(indices[name] for name in result["labels"]) for result in results]
 
     def probabilities(self, result: dict[str, Any]) -> list[float]:
         if self.form == "single" and result["label"] is None:
@@ -164,7 +165,7 @@ class TextClassifier:
         With one label per text, a row sums to 1, and that of a blank text favours no class.
         """
         fitted = self._require_fitted()
-        rows = [fitted.probabilities(result) for result in fitted.results(_texts(X))]
+        rows = [fitted.probabilities(result) for result in _results(fitted.process, _texts(X))]
         return _arrays.matrix(rows, len(fitted.names), float)
 
     def score(self, X: Iterable[str | None], y: Any, sample_weight: Iterable[float] | None = None) -> float:
@@ -209,6 +210,8 @@ class TextClassifier:
         """Ends the Java process. A later prediction starts a new one."""
         if self._fitted is not None:
             self._fitted.process.close()
+            if self._fitted.label_process is not None:
+                self._fitted.label_process.close()
 
     def get_params(self, deep: bool = True) -> dict[str, Any]:
         """Returns the arguments of the constructor."""
@@ -236,8 +239,9 @@ class TextClassifier:
         self, model: _training.Model, form: _labels.Form, classes: list[Any], names: list[str], summary: str
     ) -> Self:
         arguments = (*_PREDICT, *flags({"encoder": self.encoder}))
-        process = Process(arguments, model=model.content)
-        self._fitted = _Fitted(model.content, form, classes, names, process, tuple(model.labels))
+        process = Process((*arguments, "--all-probabilities"), model=model.content)
+        label_process = Process(arguments, model=model.content)
+        self._fitted = _Fitted(model.content, form, classes, names, process, tuple(model.labels), label_process)
         self.classes_ = _arrays.labels(classes)
         self.summary_ = summary
         return self
@@ -272,8 +276,9 @@ class TextClassifier:
         self.close()
 
 
-def _request(text: object) -> bytes:
-    return _records.line(_records.fields(text))
+def _results(process: Process, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
+    answers = _batches.answers(process, zip(texts), _records.text_line, _batches.count(texts), _BATCH_TEXTS)
+    return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
 
 
 def _parameters(estimator: type) -> dict[str, Any]:

@@ -23,6 +23,9 @@ REQUEST_FIELD = "request"
 _SITE_KEY = re.compile("site|domain|host|url|uri|link|source", re.IGNORECASE)
 _ASTRAL = re.compile("[\U00010000-\U0010ffff]")
 _CLEANED_FIELDS = ("removed", "outcome", "topic", "topic_probability", "title")
+_ENCODER = json.JSONEncoder()
+# For a short answer, the checks in json.loads take as long as the parsing.
+_DECODER = json.JSONDecoder()
 
 
 @dataclass(frozen=True)
@@ -67,13 +70,18 @@ def duplicate_of(_sent: object, answer: bytes) -> int | None:
 
 def fields(text: object, *, title: object = None, site: object = None) -> dict[str, object]:
     """Returns the fields of a record: the text, which is empty if it is missing, and the metadata that exists."""
-    text = "" if is_missing(text) else text
-    if not isinstance(text, str):
-        raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
-    record: dict[str, object] = {"text": text}
+    record: dict[str, object] = {"text": _text(text)}
     if isinstance(site, Mapping):
         record["metadata"], site = _site_entries(site), None
     return record | {name: str(value) for name, value in [("title", title), ("site", site)] if not is_missing(value)}
+
+
+def _text(text: object) -> str:
+    if isinstance(text, str):
+        return text
+    if is_missing(text):
+        return ""
+    raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
 
 
 def _site_entries(entries: Mapping[Any, object]) -> dict[str, str]:
@@ -91,9 +99,14 @@ def line(record: dict[str, object]) -> bytes:
     return json.dumps(record).encode("ascii") + b"\n"  # escapes lone surrogates too
 
 
+def text_line(text: object) -> bytes:
+    """Returns the line of a record that has only a text. Encoding a dict would take three times as long."""
+    return f'{{"text": {_ENCODER.encode(_text(text))}}}\n'.encode("ascii")
+
+
 def parse(answer: bytes) -> tuple[str, dict[str, Any]]:
     """Returns the text and the result in an answer, or raises the error that it reports."""
-    record = json.loads(answer)
+    record = _DECODER.raw_decode(answer.decode(errors="surrogatepass"))[0]
     result = record["parasift"]
     if result["status"] != "ok":
         # The line number counts all requests since the process started.
