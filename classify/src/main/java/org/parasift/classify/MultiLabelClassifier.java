@@ -91,8 +91,8 @@ public final class MultiLabelClassifier {
     }
 
     /**
-     * Predicts the labels of several texts, each as {@link #predict(String)} does. A model with a sentence encoder works on
-     * several at once, in the common fork-join pool.
+     * Predicts the labels of several texts, each as {@link #predict(String)} does. It works on several at once, in the
+     * common fork-join pool, if they have over a million characters in total or the model has a sentence encoder.
      *
      * @param texts the texts
      * @return one prediction per text, in order

@@ -129,8 +129,8 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Classifies independent texts, each as {@link #classifyText(String)} does. A model with a sentence encoder works on
-     * several at once, in the common fork-join pool.
+     * Classifies independent texts, each as {@link #classifyText(String)} does. It works on several at once, in the common
+     * fork-join pool, if they have over a million characters in total or the model has a sentence encoder.
      *
      * @param texts the texts
      * @return one prediction per text, in order

@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -49,7 +50,8 @@ public final class Probabilities {
      * @return its probability, or 0 if the model has no such label
      */
     public double of(String label) {
-        int i = labels.indexOf(label);
+        int sorted = Collections.binarySearch(labels, label);
+        int i = sorted >= 0 ? sorted : labels.indexOf(label); // the constructor does not enforce the order
         return i < 0 ? 0 : values[i];
     }
 

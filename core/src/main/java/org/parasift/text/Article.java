@@ -51,20 +51,20 @@ public record Article(String id, String text, List<Paragraph> paragraphs) {
      * @throws IllegalArgumentException if a paragraph is blank
      */
     public static Article of(String id, List<String> paragraphs) {
-        StringBuilder text = new StringBuilder();
+        List<String> texts = new ArrayList<>(paragraphs.size());
         List<Paragraph> found = new ArrayList<>(paragraphs.size());
+        int start = 0;
         for (String paragraph : paragraphs) {
             String trimmed = WhiteSpace.trim(paragraph);
             if (trimmed.isEmpty()) {
                 throw new IllegalArgumentException("article " + id + ": paragraph " + found.size() + " is blank");
             }
-            if (!found.isEmpty()) {
-                text.append('\n');
-            }
-            found.add(new Paragraph(found.size(), 0, text.length(), text.length() + trimmed.length()));
-            text.append(trimmed);
+            found.add(new Paragraph(found.size(), 0, start, start + trimmed.length()));
+            texts.add(trimmed);
+            start += trimmed.length() + 1;
         }
-        return new Article(id, text.toString(), found);
+        // Joining would copy a single text.
+        return new Article(id, texts.size() == 1 ? texts.getFirst() : String.join("\n", texts), found);
     }
 
     /**

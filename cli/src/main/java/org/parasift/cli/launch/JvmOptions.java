@@ -37,21 +37,23 @@ final class JvmOptions {
         UserOptions user = new UserOptions(Objects.requireNonNullElse(System.getenv("PARASIFT_USER_OPTIONS"), ""));
         String sparkFolder = System.getProperty("parasift.spark");
         List<String> options = new ArrayList<>(COMMON);
+        Tuning tuning =
+                sparkFolder == null ? Tuning.of(List.of(args), Long.getLong("parasift.inputBytes")) : Tuning.SPARK;
         ClassCache cache;
         if (sparkFolder == null) {
-            options.addAll(Tuning.of(List.of(args), Long.getLong("parasift.inputBytes"))
-                    .options(user));
             cache = ClassCache.ofProgram();
         } else {
             List<String> required = List.of(
                     "@" + new File(sparkFolder, "java.options"),
                     "-Dlog4j2.configurationFile=" + new File(sparkFolder, "log4j2.properties"));
             options.addAll(required);
-            options.addAll(Tuning.SPARK.options(user));
             cache = ClassCache.ofSpark(required);
         }
+        options.addAll(tuning.options(user));
         if (!user.choosesClassCache()) {
-            options.addAll(cache.options(ClassCache.Mode.valueOf(System.getProperty("parasift.cache", "BY_JAR"))));
+            List<String> loading = cache.options(ClassCache.Mode.valueOf(System.getProperty("parasift.cache", "BY_JAR")));
+            options.addAll(loading);
+            options.addAll(loading.isEmpty() ? List.of() : tuning.cacheOptions());
         }
         System.out.println(String.join(System.lineSeparator(), options));
     }

@@ -48,6 +48,13 @@ enum Tuning {
             "-XX:+UseSerialGC",
             List.of()),
 
+    /** Prediction spends its time in a few loops, which should be optimized early. */
+    PREDICTING(
+            List.of("-XX:FreqInlineSize=60", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1000", "-XX:-UseProfiledLoopPredicate"),
+            "-XX:+UseSerialGC",
+            // Its objects die young, and the system has to clear every new page of a large young generation.
+            SHORT.heap),
+
     /** Training allocates large arrays. They go straight into the old generation, and the heap grows only as needed. */
     TRAINING(
             List.of(),
@@ -101,8 +108,9 @@ enum Tuning {
         }
         return switch (arguments.get(0)) {
             case "help", "man", "completion", "inspect" -> SHORT;
-            case "classify", "clean", "explain", "predict", "restore", "templates", "tokenize" ->
+            case "classify", "clean", "explain", "restore", "templates", "tokenize" ->
                 isBelow(InputSize.LARGE, arguments, inputBytes) ? SHORT : LONG;
+            case "predict" -> isBelow(InputSize.LARGE, arguments, inputBytes) ? SHORT : PREDICTING;
             case "compare", "evaluate", "tune" -> isBelow(SMALL_FOR_EVALUATION, arguments, inputBytes) ? SHORT : OTHER;
             case "train", "train-topic" ->
                 isBelow(SMALL_FOR_TRAINING, arguments, inputBytes) ? SHORT_TRAINING : TRAINING;
@@ -130,7 +138,7 @@ enum Tuning {
             wanted.add(collector);
             if (!user.choosesGenerations()) {
                 wanted.addAll(heap);
-                if ((this == LONG || heap.equals(TRAINING.heap)) && largePagesNeedRequest()) {
+                if ((this == LONG || this == PREDICTING || heap.equals(TRAINING.heap)) && largePagesNeedRequest()) {
                     wanted.add("-XX:+UseTransparentHugePages"); // up to 10% faster random access to the weights
                 }
             }
@@ -142,6 +150,14 @@ enum Tuning {
             }
         }
         return options;
+    }
+
+    /**
+     * Returns the options that follow those of a class cache, which unlock them. The cache has the method profiles of a short
+     * sample run, with which predicting 70 MB takes about 15% longer.
+     */
+    List<String> cacheOptions() {
+        return this == PREDICTING ? List.of("-XX:-AOTReplayTraining") : List.of();
     }
 
     private static boolean largePagesNeedRequest() {

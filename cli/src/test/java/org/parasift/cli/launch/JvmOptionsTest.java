@@ -103,7 +103,7 @@ class JvmOptionsTest {
     @Test
     void aClientCanStateTheSize() {
         assertThat(Tuning.of(List.of("predict", "-"), InputSize.LARGE - 1)).isEqualTo(Tuning.SHORT);
-        assertThat(Tuning.of(List.of("predict", "-"), InputSize.LARGE)).isEqualTo(Tuning.LONG);
+        assertThat(Tuning.of(List.of("predict", "-"), InputSize.LARGE)).isEqualTo(Tuning.PREDICTING);
     }
 
     @ParameterizedTest

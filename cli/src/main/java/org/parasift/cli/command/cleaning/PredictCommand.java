@@ -1,6 +1,7 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
+import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.cli.output.ShellWords;
@@ -152,6 +154,11 @@ public final class PredictCommand extends BaseCommand {
             ColumnScan.run(InputReadings.streaming(console, input), input, rows::expect);
         }
         RecordOutput out = files == null ? console.out() : files.out(0);
+        if (to == PredictedRows.Form.LABELS && readsOnlyLines(predictor)) {
+            exitCode = new LineRun(console, input, text -> PredictedRows.line(predictor.labelsOf(text), separator))
+                    .run(out, files);
+            return;
+        }
         JsonArray array = new JsonArray(to == PredictedRows.Form.JSON, files != null && files.isContinued(0));
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
         if (predictor.recipe().encoder().isPresent()) {
@@ -191,6 +198,15 @@ public final class PredictCommand extends BaseCommand {
         run.sum();
     }
 
+    /** Returns whether the input is files of lines, and the model is quick and reads nothing but their text. */
+    private boolean readsOnlyLines(TextPredictor predictor) {
+        return input.isLines()
+                && input.names().stream().map(Path::of).noneMatch(Files::isDirectory)
+                && !predictor.usesContext()
+                && !predictor.usesSite()
+                && predictor.recipe().encoder().isEmpty();
+    }
+
     /** Warns if a model that was trained on the paragraphs of articles got separate texts. */
     private void warnAboutContext(TextPredictor predictor) {
         String trainingRows = predictor.manifest().get("data.rows");
@@ -220,8 +236,9 @@ public final class PredictCommand extends BaseCommand {
                 separateTexts++;
             }
             String content = text.article().text();
-            hasArticles |=
-                    content.length() > LONGEST_PARAGRAPH || content.strip().contains("\n");
+            hasArticles = hasArticles
+                    || content.length() > LONGEST_PARAGRAPH
+                    || content.strip().contains("\n");
         }
         boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {

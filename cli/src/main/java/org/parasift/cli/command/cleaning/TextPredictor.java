@@ -18,6 +18,7 @@ import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.text.Article;
 import org.parasift.train.internal.data.TrainedOn;
 
 /** Predicts the labels of whole texts, with either kind of model. Thread-safe. */
@@ -56,8 +57,16 @@ sealed interface TextPredictor {
         return false;
     }
 
+    /** Returns whether the site of a record can change its label. */
+    default boolean usesSite() {
+        return false;
+    }
+
     /** Returns a short string that identifies the model. */
     String fingerprint();
+
+    /** Predicts the labels of a plain text that is not blank, the most probable first. */
+    List<String> labelsOf(String text);
 
     /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
     PredictedRows.Result predict(InputDocument.Text text);
@@ -111,6 +120,16 @@ sealed interface TextPredictor {
         }
 
         @Override
+        public boolean usesSite() {
+            return ModelImpl.of(classifier.model()).pipeline().usesSite();
+        }
+
+        @Override
+        public List<String> labelsOf(String text) {
+            return List.of(classifier.classifyText(Article.of("", List.of(text))).label());
+        }
+
+        @Override
         public PredictedRows.Result predict(InputDocument.Text text) {
             return result(classifier.classifyText(text.input()));
         }
@@ -161,6 +180,11 @@ sealed interface TextPredictor {
         @Override
         public String fingerprint() {
             return ModelOption.fingerprint(classifier.model());
+        }
+
+        @Override
+        public List<String> labelsOf(String text) {
+            return classifier.predict(Article.of("", List.of(text))).labels();
         }
 
         @Override

@@ -62,6 +62,8 @@ public final class DocumentRun {
     /** An odd number that makes the checksum of the input depend on the order of its records. */
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
+    static final String HEAP_ADVICE = " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
+
     private final Console console;
     private final InputOptions input;
     private final Rescue rescue;
@@ -148,8 +150,12 @@ public final class DocumentRun {
             RescueOptions.tellUnmatched(rescue, console, listedIds);
             RescueOptions.tellShared(console, sharedDroppedIds);
         }
-        boolean hasFailed = hasUnreadRest || (failed > 0 && !input.lenient());
-        if (hasFailed && failed == records && files != null) {
+        return exitCode(hasUnreadRest || (failed > 0 && !input.lenient()), failed == records, files);
+    }
+
+    /** Returns the exit code of a finished run. One that failed without any result leaves an existing output as it is. */
+    static int exitCode(boolean hasFailed, boolean hasNoResult, @Nullable OutputFiles files) throws IOException {
+        if (hasFailed && hasNoResult && files != null) {
             files.keepExisting();
         }
         return hasFailed ? ExitCode.BAD_INPUT : ExitCode.DONE;
@@ -264,7 +270,7 @@ public final class DocumentRun {
                     ? text.article().paragraphs().size()
                     : 0;
             reason = document.id() + ": out of memory with " + NumberFormats.count(paragraphs, "paragraph")
-                    + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
+                    + HEAP_ADVICE;
         }
         InputDocument failure = document instanceof InputDocument.Text text
                 ? RemovedRecord.asFailure(text, reason)

@@ -1,16 +1,15 @@
 package org.parasift.cli.internal.run;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.classifier.Session;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
@@ -23,17 +22,17 @@ import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
+import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 
 /**
- * Writes a label for each line of input. For speed, it processes batches of 256 kB without allocating an object per text. A line
+ * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A line
  * that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
  */
 public final class LineRun {
     private final Console console;
     private final InputOptions input;
-    private final List<byte[]> labels;
-    private final ThreadLocal<Session> sessions;
+    private final UnaryOperator<String> labelLine;
     private long records;
     private long failed;
     private boolean hasUnreadRest;
@@ -41,25 +40,43 @@ public final class LineRun {
 
     /** The result of a batch, with the checksum of the input up to its end. */
     private static final class Labelled {
-        final ByteArrayOutputStream lines;
+        final StringBuilder lines;
         final List<String> failures = new ArrayList<>();
         final long inputChecksum;
         long records;
         long replaced;
 
+        /** The length of the lines before the first failure. */
+        int beforeFailure;
+
         Labelled(int size, long inputChecksum) {
             this.inputChecksum = inputChecksum;
-            lines = new ByteArrayOutputStream(size / 16);
+            lines = new StringBuilder(size / 16);
         }
     }
 
-    public LineRun(Console console, InputOptions input, ParagraphClassifier classifier) {
+    /** Prepares a run whose thread-safe function returns the line to write for a text, with its line break. */
+    public LineRun(Console console, InputOptions input, UnaryOperator<String> labelLine) {
         this.console = console;
         this.input = input;
-        this.labels = classifier.model().labels().stream()
-                .map(label -> (label.replaceAll("\\R", " ") + "\n").getBytes(StandardCharsets.UTF_8))
+        this.labelLine = labelLine;
+    }
+
+    /** Prepares a run that writes the labels of a classifier. */
+    public LineRun(Console console, InputOptions input, ParagraphClassifier classifier) {
+        this(console, input, labelLines(classifier.model()));
+    }
+
+    private static UnaryOperator<String> labelLines(Model model) {
+        List<String> lines = model.labels().stream()
+                .map(label -> PredictedRows.line(List.of(label), ""))
                 .toList();
-        this.sessions = ThreadLocal.withInitial(() -> new Session(classifier.model()));
+        ThreadLocal<Session> sessions = ThreadLocal.withInitial(() -> new Session(model));
+        return text -> {
+            Session session = sessions.get();
+            session.open(text);
+            return lines.get(session.classify(0));
+        };
     }
 
     /** Labels all lines and returns the exit code. */
@@ -106,7 +123,7 @@ public final class LineRun {
         if (records > 1 || console.isTalkOnTerminal()) {
             console.counts().tell("");
         }
-        return hasUnreadRest || (failed > 0 && !input.lenient()) ? ExitCode.BAD_INPUT : ExitCode.DONE;
+        return DocumentRun.exitCode(hasUnreadRest || (failed > 0 && !input.lenient()), failed == records, files);
     }
 
     /** Returns the offset after a number of lines, or the length if there are fewer. */
@@ -130,6 +147,7 @@ public final class LineRun {
         records += done.records;
         console.counts().add(done.records);
         if (input.strict() && !done.failures.isEmpty()) {
+            out.write(done.lines.substring(0, done.beforeFailure));
             throw new IOException(done.failures.get(0));
         }
         done.failures.forEach(console.counts()::fail);
@@ -137,7 +155,7 @@ public final class LineRun {
         failed += done.failures.size();
         hasUnreadRest |= done.failures.stream().anyMatch(IoMessages::leavesRestUnread);
         replaced += done.replaced;
-        out.write(done.lines.toByteArray());
+        out.write(done.lines);
         if (files != null) {
             files.done(records, failed, Long.toHexString(done.inputChecksum));
         }
@@ -145,19 +163,11 @@ public final class LineRun {
 
     private Labelled label(LineBatches.Batch batch, long skip, long inputChecksum) {
         Labelled done = new Labelled(batch.bytes().length, inputChecksum);
-        Session session = sessions.get();
         TextDecoder decoder = new TextDecoder(input.encoding(), input.lenient());
         LineCursor cursor = new LineCursor(batch, decoder);
         while (cursor.advance()) {
-            if (cursor.line() - batch.line() < skip) {
-                continue;
-            }
-            done.records++;
-            try {
-                session.open(LabelledLines.text(cursor.text()));
-                done.lines.writeBytes(labels.get(session.classify(0)));
-            } catch (InvalidInputException e) {
-                fail(done, String.valueOf(e.getMessage()));
+            if (cursor.line() - batch.line() >= skip) {
+                label(cursor, done);
             }
         }
         done.replaced = decoder.replaced();
@@ -168,8 +178,22 @@ public final class LineRun {
         return done;
     }
 
+    private void label(LineCursor cursor, Labelled done) {
+        done.records++;
+        try {
+            done.lines.append(labelLine.apply(LabelledLines.text(cursor.text())));
+        } catch (InvalidInputException e) {
+            fail(done, String.valueOf(e.getMessage()));
+        } catch (OutOfMemoryError e) {
+            fail(done, cursor.place() + ": out of memory" + DocumentRun.HEAP_ADVICE);
+        }
+    }
+
     private static void fail(Labelled done, String reason) {
+        if (done.failures.isEmpty()) {
+            done.beforeFailure = done.lines.length();
+        }
         done.failures.add(reason);
-        done.lines.writeBytes((PredictionRecords.ERROR + "\n").getBytes(StandardCharsets.US_ASCII));
+        done.lines.append(PredictionRecords.ERROR).append('\n');
     }
 }

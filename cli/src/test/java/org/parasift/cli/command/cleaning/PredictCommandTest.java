@@ -167,6 +167,45 @@ class PredictCommandTest {
     }
 
     @Test
+    void aFileOfLinesGetsTheSameLabelsAsItsFolder() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("texts.txt"), "a goal\r\n__label__sport a treaty\n\n<b>a goal</b>\n".repeat(3));
+        for (Path input : List.of(file, folder)) {
+            Run run = Run.in(root, "", "predict", input, "-m", model, "--from", "lines", "--to", "labels");
+            assertThat(run.out()).isEqualTo("sport\nworld\nERROR\nsport\n".repeat(3));
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(run.err()).contains("texts.txt:3: a blank line");
+        }
+    }
+
+    @Test
+    void strictWritesTheLabelsBeforeTheFirstBadLine() {
+        Run run = predict("a goal\n\na treaty\n", "--from", "lines", "--to", "labels", "--strict");
+        assertThat(run.out()).isEqualTo("sport\n");
+        assertThat(run.code()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"predict", "classify"})
+    void linesThatAllFailLeaveAnExistingOutput(String command) throws IOException {
+        Path labels = Files.writeString(folder.resolve("labels.txt"), "earlier\n");
+        Run run = Run.in(root, "\n\n", command, "-", "-m", model, "--from", "lines", "--to", "labels", "-o", labels);
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(labels).hasContent("earlier");
+    }
+
+    @Test
+    void aLongListOfTextsIsClassifiedInOrder() throws IOException {
+        ParagraphClassifier classifier = ParagraphClassifier.load(model);
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            texts.add("goal ".repeat(i) + "treaty ".repeat(600 - i) + i % 20);
+        }
+        assertThat(classifier.classifyTexts(texts))
+                .isEqualTo(texts.stream().map(classifier::classifyText).toList());
+    }
+
+    @Test
     void aRowWithoutValuesKeepsItsPlace() {
         assertThat(predict("id,text\n1,a goal\n,\n\n3,a treaty\n", "--from", "csv")
                         .out()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ public record TableRow(
 
         /** {@return whether the table has no header row} */
         public boolean isAbsent() {
-            return names.stream().allMatch(String::isEmpty);
+            return Collections.frequency(names, "") == names.size();
         }
 
         /** {@return the names by which options select the columns, which are numbers from 1 if there is no header} */
@@ -168,7 +169,11 @@ public record TableRow(
 
     /** {@return the total length of the values and their separators} */
     public long size() {
-        return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
+        long size = 0;
+        for (String cell : cells) {
+            size += cell.length() + 1L;
+        }
+        return size;
     }
 
     /** Returns the value at a column index, or an empty string if the row is too short. */

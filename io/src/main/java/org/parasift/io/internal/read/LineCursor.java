@@ -52,6 +52,11 @@ public final class LineCursor {
         return line;
     }
 
+    /** Returns the file and the line number, for a message. */
+    public String place() {
+        return batch.name() + ":" + line;
+    }
+
     /** Returns the line with its terminator. */
     byte[] bytes() {
         return Arrays.copyOfRange(batch.bytes(), start, next);
@@ -82,7 +87,7 @@ public final class LineCursor {
             try {
                 decoded = decoder.decode(batch.bytes(), start, end, 0);
             } catch (MalformedDataException e) {
-                throw InputFiles.invalid(batch.name() + ":" + line, e);
+                throw InputFiles.invalid(place(), e);
             }
         }
         return ParagraphSplitter.trim(decoded);

@@ -17,11 +17,13 @@ import org.parasift.io.internal.document.ReadSettings;
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
+    private final String fileId;
     private @Nullable LineCursor cursor;
 
     Lines(LineBatches batches, String name, ReadSettings options) {
         super(batches, name, options, new Notices());
         this.batches = batches;
+        this.fileId = InputFiles.id(name);
     }
 
     @Override
@@ -32,12 +34,12 @@ final class Lines extends DocumentReader {
                 return null;
             }
             if (batch.failure().isPresent()) {
-                String id = InputFiles.id(name) + (batch.line() > 0 ? ":" + batch.line() : "");
+                String id = fileId + (batch.line() > 0 ? ":" + batch.line() : "");
                 return new InputDocument.Failed(id, batch.failure().get());
             }
             cursor = new LineCursor(batch, decoder);
         }
-        String id = InputFiles.id(name) + ":" + cursor.line();
+        String id = fileId + ":" + cursor.line();
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
             String text = options.blankLines() ? cursor.trimmed() : cursor.text();

@@ -176,7 +176,7 @@ final class Records extends DocumentReader {
     }
 
     private InputDocument text(DataRecord record) {
-        List<TableRow> rows = reader.row().stream().toList();
+        List<TableRow> rows = reader.row().map(List::of).orElse(List.of());
         String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
         String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -306,9 +307,11 @@ final class CleanedTable {
     private List<String> cells(TableRow row, String where) {
         TableRow.Header target = Objects.requireNonNull(header);
         if (row.header().selectors().equals(target.names())) {
-            return IntStream.range(0, row.cells().size())
-                    .mapToObj(i -> cell(row, i))
-                    .collect(Collectors.toCollection(ArrayList::new));
+            List<String> same = new ArrayList<>(row.cells().size() + resultNames.size());
+            for (int i = 0; i < row.cells().size(); i++) {
+                same.add(cell(row, i));
+            }
+            return same;
         }
         Map<String, String> values = new LinkedHashMap<>();
         List<String> own = row.header().keys();
@@ -336,9 +339,11 @@ final class CleanedTable {
     }
 
     private String join(List<String> cells) {
-        String line = cells.stream()
-                .map(cell -> quote(cell, separator))
-                .collect(Collectors.joining(String.valueOf(separator)));
+        StringJoiner quoted = new StringJoiner(String.valueOf(separator));
+        for (String cell : cells) {
+            quoted.add(quote(cell, separator));
+        }
+        String line = quoted.toString();
         return cells.size() == 1 && line.isBlank() ? '"' + line + '"' : line;
     }
 

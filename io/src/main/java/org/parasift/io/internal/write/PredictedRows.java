@@ -14,6 +14,7 @@ import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.text.ParagraphSplitter;
 
 /** Formats records with one prediction each. Tables and JSON keep every field of the input. */
 public final class PredictedRows {
@@ -139,7 +140,13 @@ public final class PredictedRows {
 
     /** Formats labels as one line. */
     public static String line(List<String> labels, String separator) {
-        return String.join(separator, labels).replaceAll("\\R", " ") + "\n";
+        String joined = labels.size() == 1 ? labels.getFirst() : String.join(separator, labels);
+        for (int i = 0; i < joined.length(); i++) {
+            if (ParagraphSplitter.isLineEnd(joined.charAt(i))) {
+                return joined.replaceAll("\\R", " ").concat("\n");
+            }
+        }
+        return joined.concat("\n");
     }
 
     private static String lines(CleanedTable into, InputDocument document, List<TableRow> rows, List<String> results) {
@@ -159,9 +166,11 @@ public final class PredictedRows {
     }
 
     private static List<String> probabilities(Result result, List<String> labels) {
-        return labels.stream()
-                .map(label -> NumberFormats.probability(result.probability().applyAsDouble(label)))
-                .toList();
+        List<String> probabilities = new ArrayList<>(labels.size());
+        for (String label : labels) {
+            probabilities.add(NumberFormats.probability(result.probability().applyAsDouble(label)));
+        }
+        return probabilities;
     }
 
     private JsonWriter json(InputDocument.Text text, Result result) {
