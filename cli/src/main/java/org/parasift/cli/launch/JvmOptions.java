@@ -51,7 +51,8 @@ final class JvmOptions {
         }
         options.addAll(tuning.options(user));
         if (!user.choosesClassCache()) {
-            List<String> loading = cache.options(ClassCache.Mode.valueOf(System.getProperty("parasift.cache", "BY_JAR")));
+            List<String> loading =
+                    cache.options(ClassCache.Mode.valueOf(System.getProperty("parasift.cache", "BY_JAR")));
             options.addAll(loading);
             options.addAll(loading.isEmpty() ? List.of() : tuning.cacheOptions());
         }

@@ -50,7 +50,11 @@ enum Tuning {
 
     /** Prediction spends its time in a few loops, which should be optimized early. */
     PREDICTING(
-            List.of("-XX:FreqInlineSize=60", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1000", "-XX:-UseProfiledLoopPredicate"),
+            List.of(
+                    "-XX:FreqInlineSize=60",
+                    "-XX:MaxInlineLevel=6",
+                    "-XX:InlineSmallCode=1000",
+                    "-XX:-UseProfiledLoopPredicate"),
             "-XX:+UseSerialGC",
             // Its objects die young, and the system has to clear every new page of a large young generation.
             SHORT.heap),

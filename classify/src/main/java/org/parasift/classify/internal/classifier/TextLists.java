@@ -30,7 +30,8 @@ public final class TextLists {
             index++;
             chars += text.length();
         }
-        Stream<String> each = recipe.encoder().isPresent() || chars >= LONG_LIST ? texts.parallelStream() : texts.stream();
+        Stream<String> each =
+                recipe.encoder().isPresent() || chars >= LONG_LIST ? texts.parallelStream() : texts.stream();
         return each.map(predict).toList();
     }
 }

@@ -126,7 +126,8 @@ sealed interface TextPredictor {
 
         @Override
         public List<String> labelsOf(String text) {
-            return List.of(classifier.classifyText(Article.of("", List.of(text))).label());
+            return List.of(
+                    classifier.classifyText(Article.of("", List.of(text))).label());
         }
 
         @Override

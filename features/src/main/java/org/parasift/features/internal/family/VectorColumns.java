@@ -54,8 +54,8 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
         int dimensions = table.dimensions();
         return (signed ? List.of("") : List.of("+", "-"))
                 .stream()
-                        .flatMap(sign ->
-                                IntStream.range(0, dimensions).mapToObj(d -> Column.flag("vector:" + d + sign)))
+                        .flatMap(
+                                sign -> IntStream.range(0, dimensions).mapToObj(d -> Column.flag("vector:" + d + sign)))
                         .toList();
     }
 

@@ -41,7 +41,7 @@ public final class Extractor {
 
     private final Column[] columns;
 
-    /** The keys of the columns of the pretrained vector, which start at {@link #firstDimension}; empty if there is none. */
+    /** The keys of the columns of the pretrained vector from {@link #firstDimension} on; empty if there is none. */
     private final long[] dimensionKeys;
 
     private final int firstDimension;
@@ -85,7 +85,10 @@ public final class Extractor {
     }
 
     private static long[] keys(DenseFamily family) {
-        return family.columns().stream().map(Column::name).mapToLong(FeatureKeys::of).toArray();
+        return family.columns().stream()
+                .map(Column::name)
+                .mapToLong(FeatureKeys::of)
+                .toArray();
     }
 
     /** {@return whether the recipe has pretrained vectors} */

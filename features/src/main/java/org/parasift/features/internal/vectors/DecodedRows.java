@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecodedRows {
     /** At most 24 MB, which hold 32,768 rows of the built-in table, and less in a small heap. */
-    private static final long MAX_BYTES = Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 32);
+    private static final long MAX_BYTES =
+            Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     /** A shorter row is counted with this many dimensions, because its array has a header too. */
     private static final int MIN_DIMENSIONS = 16;

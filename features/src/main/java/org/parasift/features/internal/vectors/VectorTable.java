@@ -330,7 +330,10 @@ public final class VectorTable {
         if (size == expected.length && rest.length == 0) {
             return expected;
         }
-        return ByteBuffer.allocate(size + rest.length).put(expected, 0, size).put(rest).array();
+        return ByteBuffer.allocate(size + rest.length)
+                .put(expected, 0, size)
+                .put(rest)
+                .array();
     }
 
     private static String entry(String word, Tokens tokens) {

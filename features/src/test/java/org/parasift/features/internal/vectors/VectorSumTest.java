@@ -30,7 +30,8 @@ class VectorSumTest {
             page.open(sample, Tokenizer.standard());
             ArticleText text = page.text();
             float[] expected = new float[1 + dimensions];
-            table.subwords().split(text.chars(), text.tokens(), 0, length, (row, _, _) -> table.add(row, 1, expected, 1));
+            table.subwords()
+                    .split(text.chars(), text.tokens(), 0, length, (row, _, _) -> table.add(row, 1, expected, 1));
 
             float[] sum = new float[1 + dimensions];
             page.vectorSum().write(table, page.entries(), 0, length, sum, 1);
