@@ -1,5 +1,6 @@
 package org.parasift.cli.command.training;
 
+import org.parasift.train.internal.fit.CommonFeatures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -170,6 +171,7 @@ public final class TrainCommand extends BaseCommand {
             check(!Files.isDirectory(page), "--report " + page + " is a folder (expected a file)");
             TrainingOutput.requireWritable(page);
         }
+        CommonFeatures.preload();
         openEncoder();
         if (multiLabel.isSelected()) {
             checkMultiLabel();

@@ -5,7 +5,8 @@ package org.parasift.features.internal.hash;
  *
  * <p>A slot is a long with the key's low bits above the row plus 1, or 0 if it is empty. The key's high bits select the
  * first slot to probe. Position and contents therefore identify a key, except for the few bits lost to probing. The
- * probability of a false match for an absent key is below 1e-9.
+ * probability of a false match for an absent key is below 1e-9 with 64-bit keys, and about 1e-7 with 40 bits. If a key of
+ * the index itself has such a match, it gets the row of the other, so that chance cannot make a large model fail.
  */
 public final class KeyIndex {
     private final long[] slots;
@@ -46,16 +47,15 @@ public final class KeyIndex {
                 entry |= (long) notes[row] << rowBits;
             }
             int slot = (int) (keys[row] >>> shift);
-            while (slots[slot] != 0) {
-                if (((slots[slot] ^ entry) & keyMask) == 0) {
-                    int other = foundRow(slots[slot]) - 1;
-                    throw new IllegalArgumentException("the keys of rows " + other + " and " + row
-                            + " cannot be told apart: " + Long.toHexString(keys[other]) + ", "
-                            + Long.toHexString(keys[row]));
-                }
+            while (collision(slots[slot], keys[row]) != 0) {
                 slot = (slot + 1) & (capacity - 1);
             }
-            slots[slot] = entry;
+            if (slots[slot] == 0) {
+                slots[slot] = entry;
+            } else if (keys[foundRow(slots[slot]) - 1] == keys[row]) {
+                throw new IllegalArgumentException("the keys of rows " + (foundRow(slots[slot]) - 1) + " and " + row
+                        + " cannot be told apart: " + Long.toHexString(keys[row]));
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package org.parasift.train.internal.fit;
 
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.IntPredicate;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +24,7 @@ public final class CommonFeatures {
 
     private static final int MIN_TEXTS = 3;
 
-    private final Subwords publicWords = VectorTable.builtIn().subwords();
+    
 
     /** The text of each row, counted from 1, or 0 for a copy of an earlier text. */
     private final int[] textOfRow;
@@ -63,32 +65,42 @@ public final class CommonFeatures {
             int own = row;
             keys.apply(row).forEach(key -> counts.add(own, numbers.number(key)));
         }
-        long[] sorted = Arrays.stream(numbers.sorted())
-                .filter(key -> counts.mayStore(numbers.number(key), key))
+        long[] all = numbers.keys();
+        long[] sorted = IntStream.range(0, all.length)
+                .filter(counts.mayStore(all))
+                .mapToLong(feature -> all[feature])
                 .sorted()
                 .toArray();
-        return key -> Arrays.binarySearch(sorted, key) >= 0;
+
+    return key -> Arrays.binarySearch(sorted, key) >= 0;
+    }
+
+    /** Starts to load the public vocabulary, so that it is ready when the data has been read. */
+    public static void preload() {
+        ForkJoinPool.commonPool().execute(VectorTable::builtIn);
     }
 
     private static boolean beginsArticle(List<Example> rows, int row) {
         return row == 0 || !rows.get(row).article().equals(rows.get(row - 1).article());
     }
 
-    /** Counts a feature of a row. Rows come in ascending order, and features are numbered from 0. */
+    /** Counts a feature of a row. The rows of an article come together, and features are numbered from 0 as they come. */
     void add(int row, int feature) {
         if (feature >= texts.length) {
             texts = Arrays.copyOf(texts, 2 * feature);
             lastText = Arrays.copyOf(lastText, 2 * feature);
         }
         int text = textOfRow[row];
-        if (text > lastText[feature]) {
+        if (text != 0 && text != lastText[feature]) {
             lastText[feature] = text;
             texts[feature]++;
         }
     }
 
-    /** Tests a feature that was counted. */
-    boolean mayStore(int feature, long key) {
-        return texts[feature] >= MIN_TEXTS || publicWords.hasWord(key);
+    /** Returns a thread-safe test of the number of a feature that was counted, given the key of each. */
+    IntPredicate mayStore(long[] keys) {
+        Subwords publicWords = VectorTable.builtIn().subwords();
+        return feature -> texts[feature] >= MIN_TEXTS || publicWords.hasWord(keys[feature]);
     }
-}
+
+    }

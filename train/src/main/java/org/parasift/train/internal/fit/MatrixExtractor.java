@@ -1,5 +1,6 @@
 package org.parasift.train.internal.fit;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -37,15 +38,13 @@ public final class MatrixExtractor {
     /** Extracts like {@link #counts}, but only the dense features and the {@linkplain CommonFeatures common} sparse ones. */
     static FeatureMatrix storableCounts(List<Example> examples, List<String> labels, Recipe recipe) {
         Extractor extractor = unweighted(recipe);
-        FeatureMatrix all = numbered(examples, labels, extractor);
         CommonFeatures common = new CommonFeatures(examples);
-        for (int r = 0; r < all.size(); r++) {
-            for (int i = all.start()[r]; i < all.start()[r + 1]; i++) {
-                common.add(r, all.column()[i]);
-            }
-        }
+        int[] group = groups(examples);
+        MatrixBuilder matrix = collect(examples, group, extractor, common::add);
+        long[] keys = matrix.keys();
         KeyTable dense = denseKeys(extractor);
-        return all.withColumns(c -> common.mayStore(c, all.keys()[c]) || dense.row(all.keys()[c]) >= 0);
+        IntPredicate isKept = common.mayStore(keys).or(feature -> dense.row(keys[feature]) >= 0);
+        return matrix.build(labels, indices(examples, labels), group, isKept);
     }
 
     private static Extractor unweighted(Recipe recipe) {
@@ -114,30 +113,43 @@ public final class MatrixExtractor {
 
     /** Extracts the features of rows, one article at a time. */
     public static FeatureMatrix extract(List<Example> examples, List<String> labels, Extractor extractor) {
-        return numbered(examples, labels, extractor).withColumns(_ -> true);
+        int[] group = groups(examples);
+        return collect(examples, group, extractor, (_, _) -> {})
+                .build(labels, indices(examples, labels), group, _ -> true);
     }
 
-    /** Extracts a matrix whose columns are still in an order that depends on the threads. */
-    private static FeatureMatrix numbered(List<Example> examples, List<String> labels, Extractor extractor) {
-        Map<String, Integer> indexOfLabel = new HashMap<>();
-        labels.forEach(name -> indexOfLabel.put(name, indexOfLabel.size()));
-        int[] label = new int[examples.size()];
+    /** Returns the first row of each row's article. */
+    private static int[] groups(List<Example> examples) {
         int[] group = new int[examples.size()];
-        for (int r = 0; r < label.length; r++) {
-            Example example = examples.get(r);
-            label[r] = indexOfLabel.getOrDefault(example.label(), -1);
-            if (label[r] < 0) {
-                throw new IllegalArgumentException("label " + example.label() + " is not among " + labels);
-            }
-            boolean begins = r == 0 || !examples.get(r - 1).article().equals(example.article());
+        for (int r = 1; r < group.length; r++) {
+            boolean begins = !examples.get(r - 1).article().equals(examples.get(r).article());
             group[r] = begins ? r : group[r - 1];
         }
+        return group;
+    }
+
+    private static int[] indices(List<Example> examples, List<String> labels) {
+        Map<String, Integer> indexOfLabel = new HashMap<>();
+        labels.forEach(name -> indexOfLabel.put(name, indexOfLabel.size()));
+        int[] indices = new int[examples.size()];
+        for (int r = 0; r < indices.length; r++) {
+            String label = examples.get(r).label();
+            indices[r] = indexOfLabel.getOrDefault(label, -1);
+            if (indices[r] < 0) {
+                throw new IllegalArgumentException("label " + label + " is not among " + labels);
+            }
+        }
+        return indices;
+    }
+
+    private static MatrixBuilder collect(
+            List<Example> examples, int[] group, Extractor extractor, MatrixBuilder.Observer observer) {
         int[] bounds = FeatureMatrix.parts(group);
-        MatrixBuilder matrix = new MatrixBuilder(examples.size());
+        MatrixBuilder matrix = new MatrixBuilder(examples.size(), observer);
         IntStream.range(0, bounds.length - 1)
                 .parallel()
                 .forEach(p -> matrix.put(bounds[p], rows(examples, group, bounds[p], bounds[p + 1], extractor)));
-        return matrix.build(labels, label, group);
+        return matrix;
     }
 
     private static List<MatrixBuilder.Row> rows(
@@ -168,12 +180,11 @@ public final class MatrixExtractor {
 
     /** Collects the keys of the row with each index, as {@link TextScoreFitter#ofKeys} describes. */
     static FeatureMatrix ofKeys(List<String> labels, int[] label, IntFunction<long[]> keys) {
-        MatrixBuilder matrix = new MatrixBuilder(label.length);
+        MatrixBuilder matrix = new MatrixBuilder(label.length, (_, _) -> {});
         for (int r = 0; r < label.length; r++) {
             matrix.put(r, List.of(normalized(keys.apply(r))));
         }
-        return matrix.build(labels, label, IntStream.range(0, label.length).toArray())
-                .withColumns(_ -> true);
+        return matrix.build(labels, label, IntStream.range(0, label.length).toArray(), _ -> true);
     }
 
     /** Sorts the keys of a row, and sums the values of equal ones. */

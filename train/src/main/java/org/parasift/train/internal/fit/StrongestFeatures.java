@@ -26,23 +26,13 @@ import org.parasift.train.corpus.Example;
 
 /**
  * Recovers the names of a model's highest-weighted features, for which the model has only keys. It extracts the names
- * of all features of the given rows, which also detects key collisions. Only {@link #nameable} features get a name.
+ * of all features of the given rows, which also detects key collisions. 
  */
 public final class StrongestFeatures {
     /** The number of named features per label. */
     private static final int STRONGEST = 100;
 
     private StrongestFeatures() {}
-
-    /**
-     * Tests whether a feature occurs in at least three different texts or articles. The names of rarer ones would quote them.
-     *
-     * @param rows the training rows, grouped by article
-     * @param keys gives the feature keys of the row with an index; it is called in ascending order, and not for every row
-     */
-    public static LongPredicate nameable(List<Example> rows, IntFunction<LongStream> keys) {
-        return CommonFeatures.in(rows, keys);
-    }
 
     /**
      * Finds the names of features in the rows.

@@ -92,43 +92,28 @@ public record FeatureMatrix(
         int[] sorted = frequency.clone();
         Arrays.sort(sorted);
         int tooRare = sorted[columns() - max - 1];
-        return withColumns(c -> frequency[c] > tooRare);
-    }
-
-    /** Returns a copy with some of the columns, in the order of their keys. */
-    public FeatureMatrix withColumns(IntPredicate isKept) {
-        int[] kept = IntStream.range(0, columns()).parallel().filter(isKept).toArray();
-        int[] order = KeyTable.order(Arrays.stream(kept).mapToLong(c -> keys[c]).toArray());
-        long[] ownKeys = new long[kept.length];
+        int[] used = IntStream.range(0, columns())
+                .filter(c -> frequency[c] > tooRare)
+                .toArray();
         int[] place = new int[columns()];
-        Arrays.fill(place, -1);
-        for (int c = 0; c < kept.length; c++) {
-            ownKeys[c] = keys[kept[order[c]]];
-            place[kept[order[c]]] = c;
+        for (int c = 0; c < used.length; c++) {
+            place[used[c]] = c;
         }
         int[] ownStart = new int[size() + 1];
-        IntStream.range(0, size()).parallel().forEach(r -> ownStart[r + 1] = countKept(r, place));
-        Arrays.parallelPrefix(ownStart, Math::addExact);
-        int[] ownColumn = new int[ownStart[size()]];
+        int[] ownColumn = new int[Arrays.stream(used).map(c -> frequency[c]).sum()];
         float[] ownValue = new float[ownColumn.length];
-        IntStream.range(0, size()).parallel().forEach(r -> {
-            int at = ownStart[r];
+        int entries = 0;
+        for (int r = 0; r < size(); r++) {
             for (int i = start[r]; i < start[r + 1]; i++) {
-                if (place[column[i]] >= 0) {
-                    ownColumn[at] = place[column[i]];
-                    ownValue[at++] = value[i];
+                if (frequency[column[i]] > tooRare) {
+                    ownColumn[entries] = place[column[i]];
+                    ownValue[entries++] = value[i];
                 }
             }
-        });
-        return new FeatureMatrix(labels, label, group, ownStart, ownColumn, ownValue, ownKeys, weight);
-    }
-
-    private int countKept(int row, int[] place) {
-        int count = 0;
-        for (int i = start[row]; i < start[row + 1]; i++) {
-            count += place[column[i]] >= 0 ? 1 : 0;
+            ownStart[r + 1] = entries;
         }
-        return count;
+        long[] ownKeys = Arrays.stream(used).mapToLong(c -> keys[c]).toArray();
+        return new FeatureMatrix(labels, label, group, ownStart, ownColumn, ownValue, ownKeys, weight);
     }
 
     /** Selects rows as if they had been extracted alone, with only their own labels and columns. */
