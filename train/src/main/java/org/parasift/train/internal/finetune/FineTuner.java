@@ -154,7 +154,7 @@ public final class FineTuner {
 
     /** Fits a model for scoring single texts. The rows may be empty. */
     public Model fitTexts(List<Example> rows) {
-        return table(rows, false).fitForScoring(text -> true);
+        return table(rows, false).fitForScoring();
     }
 
     /** Gives rows the standard labels. An unknown label is refused, because it would be learned as story. */

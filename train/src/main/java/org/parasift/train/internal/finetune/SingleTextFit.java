@@ -1,251 +1,177 @@
 package org.parasift.train.internal.finetune;
 
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
-import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
-import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.finetune.SpamAnchors.Neighbour;
-import org.parasift.train.internal.fit.KeyNumbers;
-import org.parasift.train.internal.fit.LogisticRegression;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.finetune.SingleTexts.Row;
+import org.parasift.train.internal.finetune.SingleTexts.Source;
 import org.parasift.train.internal.fit.SparseRow;
+import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.LibLinearProblem;
+import org.parasift.train.internal.solver.MarginScaling;
+import org.parasift.train.internal.solver.SvmProblem;
 
 /**
- * Fits the regression for texts without an article. It starts from the model's own score, of which it keeps less as the
- * rows increase: a table often follows other conventions than the model, for example for headlines. {@link
- * SpamAnchors} keeps it from forgetting common spam. The texts are scored once, for fits to any part of them. Thread-safe.
+ * Fits the regression for texts without an article, on all rows and without each fold, in one run of the linear SVM that also
+ * trains models from scratch. It reads the model's scores, and the text's shape, words and vectors. Immutable and thread-safe.
  *
- * <p>The regression reads the model's scores, and the text's shape, words and vectors. If the model was already
- * fine-tuned on a table, the new regression adds to the earlier one.
+ * <p>Three things keep a small table from undoing what the model knows:
  *
- * <p>Anchors are used only with fewer than 1,000 spam rows. That choice, the length limit and any added sample story
- * depend on the whole table, so all folds of a cross-validation share them.
+ * <ul>
+ *   <li>The margins start from the model's own score. Less of it is kept as the rows increase, because a table often follows
+ *       other conventions than the model, for example for headlines.
+ *   <li>The {@link SpamAnchors} are further spam rows. An SVM ignores a row that is beyond its margin, so an anchor counts
+ *       only if the fit would no longer remove it. It weighs less than a row of the table, which can overrule it.
+ *   <li>Margins become log-odds by a fixed factor at first, and by a {@link MarginScaling} as the rows increase.
+ * </ul>
+ *
+ * <p>If the model was already fine-tuned on a table, the new regression adds to the earlier one, whose scale stays.
+ *
+ * <p>All folds share the selection and the IDF of the words, and what depends on the number of rows of each label.
  */
 final class SingleTextFit {
 
-    private static final double COST = 10;
+    private static final List<String> LABELS = List.of("on-topic", "spam");
+    private static final LibLinearProblem SVM = new LibLinearProblem(true, 1, 0.3, false);
 
-    /** The examples that pin the offset dominate the first gradient, to which LibLinear's tolerance is relative. */
-    private static final double TOLERANCE = 1e-6;
+    /** The log-odds of a margin of 1, unless held-out rows give another scale. */
+    private static final double LOG_ODDS_PER_MARGIN = 4;
+
+    /** With this many rows of the rarer label, the fixed scale and that of the held-out rows count equally. */
+    private static final double ROWS_TO_CALIBRATE = 20;
 
     // The weight from which the model's score starts falls from 1 by this much per row of the rarer label, down to the
     // minimum.
     private static final double TRUST_LOST_PER_ROW = 0.1;
     private static final double MIN_TRUST = 0.3;
 
-    // The scales of the features, relative to words. A larger scale regularizes less.
-    private static final double SCORE_SCALE = 0.1;
-    private static final double SHAPE_SCALE = 0.5;
-    private static final double SUBWORD_SCALE = 2;
+    private static final float ANCHOR_WEIGHT = 0.15f;
 
-    /** The lowest length limit, which is that of the built-in check of single paragraphs. */
-    private static final int PARAGRAPH_LENGTH = 600;
+    /** An anchor has no loss once its log-odds exceed the drop threshold by this much. */
+    private static final double ANCHOR_CLEARANCE = 2;
 
-    /** The fraction of the story rows that must be in other languages before such a text can be removed. */
-    private static final double OTHER_LANGUAGES = 0.2;
+    private final SingleTexts texts;
+    private final SingleTextColumns columns;
+    private final FeatureMatrix matrix;
+    private final int[] foldOfRow;
 
-    /** A table with more spam rows than this per story row is filled up with sample story. */
-    private static final int MOST_SPAM = 2;
+    /** The weight from which the model's score starts; 0 if an earlier regression already reads it. */
+    private final double trust;
 
-    /** A table with this many spam rows defines spam by itself, and is spared the time of a second fit. */
-    private static final int MANY_SPAM_ROWS = 1000;
+    /** The fraction of the scale that comes from held-out rows. */
+    private final double calibrated;
 
-    private static final String SAMPLE = "story sample";
+    /** The weights of the fit on all rows, and then those of each fold. */
+    private final float[][] solutions;
 
-    // The columns are the offset, the intercept, the inputs, the words, and then the subwords.
-    private static final int OFFSET = 0;
-    private static final int INTERCEPT = 1;
-    private static final int FIRST_INPUT = 2;
-    private static final List<Input> INPUTS = List.of(Input.values());
-    private static final int FIRST_WORD = FIRST_INPUT + INPUTS.size();
+    private final float[][] heldOutMargins;
 
-    private final Model start;
-    private final List<Example> texts;
-    private final int dimensions;
-    private final int maxLength;
-    private final List<Row> rows;
-    private final List<SingleTextRow> anchors;
-
-    private record Row(Example text, SingleTextRow features, boolean isSample) {
-        boolean isSpam() {
-            return TrainingRow.isSpam(text);
-        }
-    }
-
-    /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
-    SingleTextFit(Model start, List<Example> texts) {
-        this.start = start;
+    /**
+     * Fits all regressions.
+     *
+     * @param start the model that has scored the texts
+     * @param split holds out each text of the table
+     */
+    SingleTextFit(Model start, SingleTexts texts, Split split, long seed) {
+        List<Row> rows = texts.rows();
+        List<Row> table = texts.ofTable();
+        long spam = table.stream().filter(Row::isSpam).count();
+        double rarer = (double) Math.min(spam, table.size() - spam);
+        boolean hasRegression = ModelImpl.of(start).singleTexts().isPresent();
         this.texts = texts;
-        this.dimensions = ModelImpl.of(start).network().orElseThrow().vectors().size();
-        this.maxLength = maxLength(texts);
-        long spam = texts.stream().filter(TrainingRow::isSpam).count();
-        long story = texts.size() - spam;
-        Model general = start.withTemplates(SiteTemplates.NONE);
-        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(general)
-                .withNetworkParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength))));
-        this.rows = Stream.concat(
-                        rows(classifier, texts, false).stream(),
-                        rows(classifier, sampleStory(spam, story).toList(), true).stream())
+        this.trust = hasRegression ? 0 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * rarer);
+        this.calibrated = hasRegression ? 0 : rarer / (rarer + ROWS_TO_CALIBRATE);
+        this.columns = new SingleTextColumns(
+                rows.stream().map(Row::features).toList(),
+                texts.storable(),
+                ModelImpl.of(start).network().orElseThrow().vectors().size());
+        this.matrix = matrix(rows, columns);
+        this.foldOfRow = foldOfRow(rows, split);
+
+        float[][] weights = new float[1 + split.folds()][];
+        this.heldOutMargins = SvmProblem.ofLabels(SVM, matrix, foldOfRow, split.folds(), seed)
+                .withOffsets(offsets(rows, hasRegression ? 1 : trust, SingleTexts.dropLogOdds(start)))
+                .solve(true, (fold, _, own) -> weights[1 + fold] = own, _ -> {});
+        this.solutions = weights;
+    }
+
+    private static FeatureMatrix matrix(List<Row> rows, SingleTextColumns columns) {
+        List<FeatureMatrix.Row> all = IntStream.range(0, rows.size())
+                .mapToObj(r -> {
+                    SparseRow values = columns.row(r);
+                    float weight = rows.get(r).source() == Source.SPAM_ANCHORS ? ANCHOR_WEIGHT : 1;
+                    return new FeatureMatrix.Row(
+                            values.columns(), values.values(), rows.get(r).isSpam() ? 1 : 0, weight);
+                })
                 .toList();
-        this.anchors = spam < MANY_SPAM_ROWS ? anchors(general, classifier) : List.of();
+        return FeatureMatrix.of(LABELS, all, columns.size());
     }
 
-    private static List<Row> rows(ArticleClassifier classifier, List<Example> texts, boolean areSample) {
-        return texts.parallelStream()
-                .map(text -> classifier
-                        .score(text.input())
-                        .singleTextRow()
-                        .map(features -> new Row(text, features, areSample)))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private static List<SingleTextRow> anchors(Model start, ArticleClassifier extractor) {
-        return SpamAnchors.removedBy(ParagraphClassifier.of(start)).parallelStream()
-                .map(text -> extractor
-                        .score(Example.ofText(SAMPLE, text, "spam", "").article())
-                        .singleTextRow())
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    /** Returns the anchors that some rows do not overrule. */
-    private List<SingleTextRow> anchorsOf(List<Row> own) {
-        double threshold = threshold(start);
-        List<Neighbour> table = own.stream()
-                .map(row -> new Neighbour(row.features, !row.isSpam() && startingLogOdds(row) >= threshold))
-                .toList();
-        return anchors.stream()
-                .filter(anchor -> !SpamAnchors.isOverruled(anchor, table))
-                .toList();
-    }
-
-    /** Returns the weight from which the model's score starts. */
-    private double trust(List<Example> own) {
-        long spam = own.stream().filter(TrainingRow::isSpam).count();
-        // An earlier regression already reads the model's score, and is the offset of this one.
-        return ModelImpl.of(start).singleTexts().isPresent()
-                ? 0
-                : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, own.size() - spam));
-    }
-
-    private double startingLogOdds(Row row) {
-        return ModelImpl.of(start).singleTexts().isPresent()
-                ? row.features.logOdds()
-                : row.features.inputs()[INPUTS.indexOf(Input.MODEL_SCORE)];
-    }
-
-    /** Returns the log-odds from which a model removes a text. */
-    private static double threshold(Model model) {
-        double drop = model.policy().drop();
-        return StrictMath.log(drop / (1 - drop));
-    }
-
-    /** Fills up a table that is mostly spam, which would otherwise teach that any unfamiliar text is spam. */
-    private static Stream<Example> sampleStory(long spam, long story) {
-        List<String> sample = StorySample.PARAGRAPHS;
-        int count = (int) Math.max(0, Math.min(sample.size(), spam / MOST_SPAM - story));
-        return IntStream.range(0, count)
-                .mapToObj(i -> Example.ofText(SAMPLE, sample.get(i * sample.size() / count), "on-topic", ""));
-    }
-
-    /** Allows twice the 95th percentile, so that a few whole articles in the table do not extend the limit. */
-    private static int maxLength(List<Example> texts) {
-        int[] lengths =
-                texts.stream().mapToInt(text -> text.text().length()).sorted().toArray();
-        return Math.max(PARAGRAPH_LENGTH, 2 * lengths[(int) (0.95 * lengths.length)]);
-    }
-
-    /** Fits the regression to some of the texts, and adds it to a model with the same network. */
-    Model addTo(Model model, Predicate<Example> isIncluded) {
-        List<Row> own = rows.stream()
-                .filter(row -> row.isSample() || isIncluded.test(row.text))
-                .toList();
-        List<SingleTextRow> ownAnchors = anchorsOf(own);
-        double trust = trust(texts.stream().filter(isIncluded).toList());
-        KeyNumbers words = new KeyNumbers();
-        Stream.concat(own.stream().map(Row::features), ownAnchors.stream())
-                .forEach(features -> Arrays.stream(features.keys()).forEach(words::number));
-        SubwordColumns subwords =
-                new SubwordColumns(FIRST_WORD + words.size(), dimensions, SUBWORD_SCALE, SUBWORD_SCALE);
-        LogisticRegression regression = new LogisticRegression();
-        regression.pinOffset(OFFSET, LogisticRegression.FIRMLY);
-        own.forEach(row -> regression.add(row.isSpam(), values(row.features, trust, words, subwords)));
-        List<SparseRow> ofAnchors = ownAnchors.stream()
-                .map(anchor -> values(anchor, trust, words, subwords))
-                .toList();
-        double[] weights = SpamAnchors.weights(ofAnchors, threshold(model), fit(regression, subwords.end()), () -> {
-            ofAnchors.forEach(anchor -> regression.add(true, anchor));
-            return fit(regression, subwords.end());
-        });
-
-        List<Double> inputs = IntStream.range(0, INPUTS.size())
-                .mapToObj(i -> start(INPUTS.get(i), trust) + scale(INPUTS.get(i)) * weights[FIRST_INPUT + i])
-                .toList();
-        SortedMap<Long, Double> byKey = new TreeMap<>();
-        for (long key : words.sorted()) {
-            byKey.put(key, weights[FIRST_WORD + words.number(key)]);
+    private static int[] foldOfRow(List<Row> rows, Split split) {
+        Map<String, Integer> byId = new HashMap<>();
+        for (int fold = 0; fold < split.folds(); fold++) {
+            int own = fold;
+            split.test(fold).forEach(text -> byId.put(text.article().id(), own));
         }
-        return ModelImpl.of(model)
-                .withNetworkParts(parts -> parts.plus(new SingleTextModel(
-                        inputs,
-                        SingleTextModel.wordWeights(weights[INTERCEPT], byKey),
-                        subwords.tuning(weights),
-                        maxLength,
-                        knowsOtherLanguages(own))));
+        return rows.stream()
+                .mapToInt(row -> row.source() == Source.TABLE
+                        ? Objects.requireNonNull(byId.get(row.text().article().id()))
+                        : SvmProblem.NO_FOLD)
+                .toArray();
     }
 
-    /** Returns the weights as the model applies them: the offset counts fully, and the intercept includes the bias. */
-    private static double[] fit(LogisticRegression regression, int columns) {
-        LogisticRegression.Fit fit = regression.fit(columns, COST, TOLERANCE);
-        double[] weights = fit.weights();
-        weights[OFFSET] = 1;
-        weights[INTERCEPT] += fit.bias();
-        return weights;
-    }
-
-    private static SparseRow values(SingleTextRow features, double trust, KeyNumbers words, SubwordColumns subwords) {
-        SparseRow values = new SparseRow().put(INTERCEPT, 1);
-        double offset = features.logOdds();
-        for (int i = 0; i < INPUTS.size(); i++) {
-            offset += start(INPUTS.get(i), trust) * features.inputs()[i];
-            values.put(FIRST_INPUT + i, scale(INPUTS.get(i)) * features.inputs()[i]);
+    /** Returns the margins before the fit. Those of the anchors are shifted, so that they reach 1 at their clearance. */
+    private static float[] offsets(List<Row> rows, double ofStart, double threshold) {
+        double shift = LOG_ODDS_PER_MARGIN - Math.max(0, threshold) - ANCHOR_CLEARANCE;
+        float[] offsets = new float[rows.size()];
+        for (int r = 0; r < offsets.length; r++) {
+            Row row = rows.get(r);
+            double logOdds = ofStart * row.startingLogOdds() + (row.source() == Source.SPAM_ANCHORS ? shift : 0);
+            offsets[r] = (float) (logOdds / LOG_ODDS_PER_MARGIN);
         }
-        values.put(OFFSET, offset);
-        for (int i = 0; i < features.keys().length; i++) {
-            values.put(FIRST_WORD + words.number(features.keys()[i]), features.values()[i]);
-        }
-        subwords.put(features.subwords(), values);
-        return values;
+        return offsets;
     }
 
-    /** Returns the weight that an input has before the fit. */
-    private static double start(Input input, double trust) {
-        return input == Input.MODEL_SCORE ? trust : 0;
+    /** Adds the regression of all rows to a model with the same network. */
+    Model addTo(Model model) {
+        return addTo(model, SvmProblem.NO_FOLD);
     }
 
-    private static double scale(Input input) {
-        return switch (input) {
-            case MODEL_SCORE, NETWORK_SCORE -> SCORE_SCALE;
-            case LENGTH, ENDS_SENTENCE -> SHAPE_SCALE;
-        };
+    /** Adds the regression that was fitted without a fold. Its scale comes from the other folds. */
+    Model addTo(Model model, int fold) {
+        Scale scale = calibrated == 0 ? Scale.FIXED : scale(fold);
+        float[] solution = solutions[1 + fold];
+        double[] weights = IntStream.range(0, solution.length)
+                .mapToDouble(column -> scale.factor * solution[column])
+                .toArray();
+        SingleTextModel regression = new SingleTextModel(
+                columns.inputs(weights, trust * scale.factor / LOG_ODDS_PER_MARGIN),
+                columns.words(weights, weights[columns.size()] + scale.intercept),
+                columns.subwords(weights),
+                texts.maxLength(),
+                texts.knowsOtherLanguages());
+        return ModelImpl.of(model).withNetworkParts(parts -> parts.plus(regression));
     }
 
-    private static boolean knowsOtherLanguages(List<Row> rows) {
-        List<Row> story =
-                rows.stream().filter(row -> !row.isSpam() && !row.isSample()).toList();
-        return story.stream().filter(row -> row.features.isOtherLanguage()).count() > OTHER_LANGUAGES * story.size();
+    /** Converts margins to log-odds. */
+    private record Scale(double factor, double intercept) {
+        static final Scale FIXED = new Scale(LOG_ODDS_PER_MARGIN, 0);
+    }
+
+    private Scale scale(int fold) {
+        int[] others = IntStream.range(0, foldOfRow.length)
+                .filter(row -> foldOfRow[row] != SvmProblem.NO_FOLD && foldOfRow[row] != fold)
+                .toArray();
+        MarginScaling scaling = MarginScaling.fit(heldOutMargins, matrix, others);
+        // The two labels have opposite margins, so the log-odds have twice the slope.
+        return new Scale(
+                calibrated * 2 * scaling.slope() + (1 - calibrated) * LOG_ODDS_PER_MARGIN,
+                calibrated * scaling.priorWeight() * (scaling.logPriors()[1] - scaling.logPriors()[0]));
     }
 }

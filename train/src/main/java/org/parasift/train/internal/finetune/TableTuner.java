@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Split;
 
 /**
- * Fine-tunes on a table of single texts. The final model and all folds share the base model's analysis of the texts,
- * and whether the topic filter stays on. {@code FineTuner.table} creates an instance. Thread-safe.
+ * Fine-tunes on a table of single texts. {@code FineTuner.table} creates an instance. Thread-safe.
  *
- * <p>A fold omits the pass for unrelated paragraphs. If the rows are whole articles, each fold analyzes them again,
- * because their labels change the filter.
+ * <p>The model for storage learns to score single texts, and to clean articles. The model of a fold needs only the first, so
+ * one {@link SingleTextFit} serves all of them, and they share whether the topic filter stays on.
  */
 public final class TableTuner {
     private final TuningSteps steps;
@@ -33,8 +34,9 @@ public final class TableTuner {
     private final List<Example> teaching;
 
     private final TableArticles articles;
-    private final List<TrainingRow> paragraphs;
-    private final Optional<SingleTextFit> singleTexts;
+
+    /** Empty if there are no texts, or if the model has no network, which the regression for them requires. */
+    private final Optional<SingleTexts> singleTexts;
 
     /** Analyzes texts that have the standard labels and are in random order. */
     TableTuner(TuningSteps steps, List<Example> texts, long seed, boolean isForStorage) {
@@ -55,22 +57,50 @@ public final class TableTuner {
             this.teaching = texts;
         }
         this.articles = new TableArticles(teaching, seed);
-        this.paragraphs = TuningSteps.trainingRows(
-                articles.rows(),
-                articles.rows().parallelStream()
-                        .map(own -> steps.inputs.extractUncached(own.get(0)))
-                        .toList(),
-                new Recurrence(texts));
         this.singleTexts = texts.isEmpty() || !TuningSteps.hasNetwork(steps.base)
                 ? Optional.empty()
-                : Optional.of(new SingleTextFit(start(texts.size()), texts));
+                : Optional.of(SingleTexts.of(start(texts.size()), texts));
     }
 
     /** Fits the model for storage, and reports each row that {@code FineTuner.LEFT_OUT} counts. The corpus is this table. */
     public Model fit(Corpus corpus, Consumer<Example> leftOut) {
+        return fit(corpus, leftOut, singleTextFit(() -> Split.of(corpus, seed)));
+    }
+
+    /** Prepares the cross-validation of a split of this table, together with the model for storage. */
+    public Folds folds(Split split) {
+        return new Folds(split);
+    }
+
+    /** The models of a cross-validation. Thread-safe. */
+    public final class Folds {
+        private final Split split;
+        private final Optional<SingleTextFit> regressions;
+
+        private Folds(Split split) {
+            this.split = split;
+            this.regressions = singleTextFit(() -> split);
+        }
+
+        /** Returns a model for scoring the rows of a fold, which it was not fitted to. */
+        public Model without(int fold) {
+            // Whole articles change the topic filter, and so the scores that the regression reads.
+            return correctsTopic || regressions.isEmpty()
+                    ? fit(split.train(fold))
+                    : steps.labels.named(regressions.get().addTo(start(texts.size()), fold));
+        }
+
+        /** Fits the model for storage, like {@link TableTuner#fit(Corpus, Consumer)}. */
+        public Model ofAll(Corpus corpus, Consumer<Example> leftOut) {
+            return fit(corpus, leftOut, regressions);
+        }
+    }
+
+    private Model fit(Corpus corpus, Consumer<Example> leftOut, Optional<SingleTextFit> regressions) {
+        List<TrainingRow> paragraphs = paragraphs();
         Model model = start(0);
         if (!texts.isEmpty()) {
-            model = corrected(paragraphs, texts.size());
+            model = corrected(paragraphs);
             model = TuningSteps.withUnrelatedPass(
                     model,
                     articles.rows(),
@@ -80,7 +110,7 @@ public final class TableTuner {
                     leftOut);
             model = ModelImpl.of(steps.forPages(model, articles.rows()))
                     .withTaughtSpam(TuningSteps.texts(teaching, true), TuningSteps.texts(teaching, false));
-            model = withSingleTexts(model, text -> true);
+            model = withSingleTexts(model, regressions);
         }
         List<TrainingRow> named = paragraphs.stream()
                 .map(row -> new TrainingRow(articles.text(row.label()), row.input(), row.article(), row.recurs()))
@@ -88,30 +118,37 @@ public final class TableTuner {
         return steps.stored(ModelImpl.of(model).withNames(steps.inputs.names(model, named)), corpus);
     }
 
-    /** Fits a model for scoring to some of the table's rows, such as one fold of a cross-validation. */
-    public Model fit(List<Example> part) {
+    /** Fits a model for scoring to some of the table's rows, which are analyzed again without the others. */
+    Model fit(List<Example> part) {
         Set<String> ids = part.stream().map(row -> row.article().id()).collect(Collectors.toSet());
-        Predicate<Example> isIncluded = text -> ids.contains(text.article().id());
-        if (correctsTopic) {
-            // The analysis depends on the filter, which must not know the other rows.
-            return new TableTuner(steps, texts.stream().filter(isIncluded).toList(), seed, false)
-                    .fitForScoring(text -> true);
-        }
-        return fitForScoring(isIncluded);
+        List<Example> own =
+                texts.stream().filter(text -> ids.contains(text.article().id())).toList();
+        return new TableTuner(steps, own, seed, false).fitForScoring();
     }
 
-    Model fitForScoring(Predicate<Example> isIncluded) {
-        List<Example> own = texts.stream().filter(isIncluded).toList();
-        if (own.isEmpty()) {
+    /** Fits a model without the pass for unrelated paragraphs, names and self-checks. */
+    Model fitForScoring() {
+        if (texts.isEmpty()) {
             return steps.labels.named(start(0));
         }
-        Recurrence recurrence = new Recurrence(own);
-        List<TrainingRow> rows = paragraphs.stream()
-                .filter(row -> isIncluded.test(articles.text(row.label())))
-                .map(row -> new TrainingRow(
-                        row.label(), row.input(), row.article(), row.recurs() && recurrence.recurs(row.label())))
-                .toList();
-        return steps.labels.named(withSingleTexts(corrected(rows, own.size()), isIncluded));
+        Corpus corpus =
+                new Corpus("", "", true, texts.stream().map(Example::article).toList(), texts, new TreeMap<>(), 0);
+        return steps.labels.named(
+                withSingleTexts(corrected(paragraphs()), singleTextFit(() -> Split.of(corpus, seed))));
+    }
+
+    private Optional<SingleTextFit> singleTextFit(Supplier<Split> split) {
+        return singleTexts.map(scored -> new SingleTextFit(start(texts.size()), scored, split.get(), seed));
+    }
+
+    /** Scores the texts inside their synthetic articles. */
+    private List<TrainingRow> paragraphs() {
+        return TuningSteps.trainingRows(
+                articles.rows(),
+                articles.rows().parallelStream()
+                        .map(own -> steps.inputs.extractUncached(own.get(0)))
+                        .toList(),
+                new Recurrence(texts));
     }
 
     private Model start(int rows) {
@@ -119,16 +156,16 @@ public final class TableTuner {
     }
 
     /** The layout of the articles is arbitrary, so they teach only words, and cannot select a threshold. */
-    private Model corrected(List<TrainingRow> rows, int labelled) {
+    private Model corrected(List<TrainingRow> rows) {
         OptionalDouble drop = OptionalDouble.of(steps.base.policy().drop());
-        return steps.corrected(start(labelled), rows, correction(), 0, drop).model();
+        return steps.corrected(start(texts.size()), rows, correction(), 0, drop).model();
     }
 
     private CorrectionFit correction() {
         return steps.correctionOfTexts(articles::text);
     }
 
-    private Model withSingleTexts(Model model, Predicate<Example> isIncluded) {
-        return singleTexts.map(fit -> fit.addTo(model, isIncluded)).orElse(model);
+    private static Model withSingleTexts(Model model, Optional<SingleTextFit> regressions) {
+        return regressions.map(fit -> fit.addTo(model)).orElse(model);
     }
 }

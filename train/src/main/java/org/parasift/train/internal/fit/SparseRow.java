@@ -22,13 +22,18 @@ public final class SparseRow {
         return this;
     }
 
-    /** Returns the dot product with weights by column. */
-    public double dot(double[] weights) {
-        double sum = 0;
+    /** Copies the columns, in the order in which they were added. */
+    public int[] columns() {
+        return Arrays.copyOf(columns, size);
+    }
+
+    /** Copies the values of the {@link #columns}. */
+    public float[] values() {
+        float[] copy = new float[size];
         for (int i = 0; i < size; i++) {
-            sum += weights[columns[i]] * values[i];
+            copy[i] = (float) values[i];
         }
-        return sum;
+        return copy;
     }
 
     boolean isEmpty() {

@@ -71,10 +71,10 @@ final class TextTuningRoute implements Route {
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base.model(), options.seed());
         List<Example> leftOut = new ArrayList<>();
-        TableTuner table = tuner.table(corpus);
-        // The final fit is independent of the folds, so it runs in parallel with them.
+        TableTuner.Folds table = tuner.table(corpus).folds(split);
+        // What the final model learns for articles is independent of the folds, so that runs in parallel with them.
         ForkJoinTask<Model> onAll =
-                ForkJoinTask.adapt(() -> table.fit(corpus, leftOut::add)).fork();
+                ForkJoinTask.adapt(() -> table.ofAll(corpus, leftOut::add)).fork();
 
         List<List<Prediction>> folds;
         Candidates.Selected scratch;
@@ -126,13 +126,10 @@ final class TextTuningRoute implements Route {
                 objection);
     }
 
-    private List<List<Prediction>> crossValidate(TableTuner table, Split split, Progress progress) {
+    private List<List<Prediction>> crossValidate(TableTuner.Folds table, Split split, Progress progress) {
         List<List<Prediction>> folds = new ArrayList<>();
         CrossValidator.DEFAULT.run(
-                split.folds(),
-                fold -> Fold.of(table.fit(split.train(fold)), labels, split.test(fold)),
-                first -> {},
-                fold -> {
+                split.folds(), fold -> Fold.of(table.without(fold), labels, split.test(fold)), first -> {}, fold -> {
                     data.report(fold.model(), fold.predictions(), progress);
                     folds.add(fold.predictions());
                 });

@@ -7,7 +7,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +35,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Prediction;
 
 class SingleTextFitTest {
 
@@ -87,6 +93,77 @@ class SingleTextFitTest {
         assertThat(wordsOfSingleTexts(fold))
                 .hasSizeLessThan(wordsOfSingleTexts(taught.model()).size());
         assertThat(fold.manifest()).containsEntry("fineTuning.paragraphs", Integer.toString(part.size()));
+    }
+
+    /** The labels are arbitrary, so only a model that was fitted to a row can know its label. */
+    @Test
+    void foldsOfOneSolveDoNotKnowTheirHeldOutRows() {
+        Random random = new Random(1);
+        Corpus corpus = table(StorySample.PARAGRAPHS.stream()
+                .filter(text -> text.chars().allMatch(c -> c < 0x80))
+                .limit(200)
+                .map(text -> Example.ofText(text, text, random.nextBoolean() ? "spam" : "on-topic", ""))
+                .toList());
+        Split split = Split.of(corpus, 1);
+
+        TableTuner.Folds folds = new FineTuner(ParagraphClassifier.builtIn().model(), 1)
+                .table(corpus)
+                .folds(split);
+
+        long heldOut = IntStream.range(0, split.folds())
+                .mapToLong(fold -> correct(folds.without(fold), split.test(fold)))
+                .sum();
+        assertThat(heldOut).isLessThan(120);
+        assertThat(correct(folds.without(0), split.train(0))).isGreaterThan(140);
+    }
+
+    private static long correct(Model model, List<Example> rows) {
+        return Prediction.of(ParagraphClassifier.of(model), model.labels(), rows).stream()
+                .filter(row -> !row.isWrong())
+                .count();
+    }
+
+    private static Corpus table(List<Example> rows) {
+        return new Corpus("table", "", true, rows.stream().map(Example::article).toList(), rows, new TreeMap<>(), 0);
+    }
+
+    @Test
+    void modelStoresNoPairOfFewerThanThreeTexts() {
+        List<Example> rows = Stream.of(
+                        "Ask Zorblat Quenx about the purple walrus tonight.",
+                        "A purple walrus was what Zorblat Quenx drew.",
+                        "Nobody has seen a purple walrus since June.")
+                .map(text -> Example.ofText(text, text, "spam", ""))
+                .toList();
+
+        Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fitTexts(rows);
+
+        Map<Long, String> names = ModelImpl.of(model)
+                .pipeline()
+                .extractor()
+                .names(rows.getFirst().text())
+                .byKey();
+        assertThat(wordsOfSingleTexts(model).stream().filter(names::containsKey).map(names::get))
+                .anyMatch(name -> name.contains("purple") && name.contains("walrus"))
+                .noneMatch(name -> name.contains("zorblat") || name.contains("quenx"))
+                .noneMatch(name -> name.contains("walrus") && name.contains("tonight"));
+    }
+
+    @Test
+    void anchorsDoNotMakeAUsersRarePairCommon() {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        SingleTexts none = SingleTexts.of(builtIn, List.of(Example.ofText("1", FORECAST, "spam", "")));
+        String anchor = none.rows().getLast().text().text();
+        SingleTexts two = SingleTexts.of(
+                builtIn,
+                List.of(
+                        Example.ofText("1", anchor + " 1", "spam", ""),
+                        Example.ofText("2", anchor + " 2", "spam", "")));
+        long[] keys = two.rows().getLast().features().keys();
+
+        assertThat(Arrays.stream(keys).filter(two.storable()).toArray())
+                .hasSizeLessThan(keys.length)
+                .isEqualTo(Arrays.stream(keys).filter(none.storable()).toArray());
     }
 
     private static List<Long> wordsOfSingleTexts(Model model) {

@@ -14,7 +14,7 @@ import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 
 /**
- * A logistic regression for texts without an article, fitted to a user's table. It reads the text and what the rest of
+ * A linear model of the log-odds of spam for texts without an article, fitted to a user's table. It reads the text and what the rest of
  * the model makes of it. Immutable and thread-safe.
  *
  * @param inputs a weight for each {@link Input}
@@ -72,8 +72,7 @@ public record SingleTextModel(
                 true);
     }
 
-    /** Converts an intercept and weights by feature key to {@link #words}. */
-    public static LinearWeights wordWeights(double bias, SortedMap<Long, Double> byKey) {
+    private static LinearWeights wordWeights(double bias, SortedMap<Long, Double> byKey) {
         return LinearWeights.sorted(
                 new double[] {bias},
                 byKey.keySet().stream().mapToLong(Long::longValue).toArray(),
