@@ -162,9 +162,7 @@ final class Headlines {
                         "Time to train on " + NumberFormats.grouped(rows) + " rows of AG News, including start-up.",
                         figure.apply(rivals.ours()),
                         figure.apply(rivals.baseline()),
-                        withUnreliability(
-                                report,
-                                "Only Parasift cross-validates.", "Both have their default options."),
+                        withUnreliability(report, "Only Parasift cross-validates.", "Both have their default options."),
                         "./parasift bench endtoend --data DIR/agnews-train.csv --test DIR/agnews-test.csv --trainings 3"
                                 + " --runs 3 --mb 70 --systems parasift,parasift2,fasttext-default",
                         AG_NEWS));

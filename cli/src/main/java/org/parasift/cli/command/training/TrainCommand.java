@@ -1,6 +1,5 @@
 package org.parasift.cli.command.training;
 
-import org.parasift.train.internal.fit.CommonFeatures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.calibration.CalibrationMethod;
 import org.parasift.train.internal.fit.BinaryRelevance;
+import org.parasift.train.internal.fit.CommonFeatures;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingData;

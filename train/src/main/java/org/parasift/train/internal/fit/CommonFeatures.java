@@ -1,12 +1,12 @@
 package org.parasift.train.internal.fit;
 
-import java.util.concurrent.ForkJoinPool;
-import java.util.function.IntPredicate;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -23,8 +23,6 @@ import org.parasift.train.internal.text.Hashes;
 public final class CommonFeatures {
 
     private static final int MIN_TEXTS = 3;
-
-    
 
     /** The text of each row, counted from 1, or 0 for a copy of an earlier text. */
     private final int[] textOfRow;
@@ -72,7 +70,7 @@ public final class CommonFeatures {
                 .sorted()
                 .toArray();
 
-    return key -> Arrays.binarySearch(sorted, key) >= 0;
+        return key -> Arrays.binarySearch(sorted, key) >= 0;
     }
 
     /** Starts to load the public vocabulary, so that it is ready when the data has been read. */
@@ -102,5 +100,4 @@ public final class CommonFeatures {
         Subwords publicWords = VectorTable.builtIn().subwords();
         return feature -> texts[feature] >= MIN_TEXTS || publicWords.hasWord(keys[feature]);
     }
-
-    }
+}

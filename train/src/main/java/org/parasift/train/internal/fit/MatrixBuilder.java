@@ -1,10 +1,10 @@
 package org.parasift.train.internal.fit;
 
-import org.parasift.features.internal.hash.KeyTable;
-import java.util.stream.IntStream;
-import java.util.function.IntPredicate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.train.internal.solver.FeatureMatrix;
 
 /** Collects the rows of a {@link FeatureMatrix} in any order, and replaces their keys with column numbers. Thread-safe. */
@@ -93,5 +93,4 @@ final class MatrixBuilder {
         }
         return size;
     }
-
-    }
+}

@@ -1,6 +1,5 @@
 package org.parasift.train.internal.fit;
 
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -122,7 +122,8 @@ public final class MatrixExtractor {
     private static int[] groups(List<Example> examples) {
         int[] group = new int[examples.size()];
         for (int r = 1; r < group.length; r++) {
-            boolean begins = !examples.get(r - 1).article().equals(examples.get(r).article());
+            boolean begins =
+                    !examples.get(r - 1).article().equals(examples.get(r).article());
             group[r] = begins ? r : group[r - 1];
         }
         return group;

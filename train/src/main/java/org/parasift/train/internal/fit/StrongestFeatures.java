@@ -8,11 +8,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -26,7 +23,7 @@ import org.parasift.train.corpus.Example;
 
 /**
  * Recovers the names of a model's highest-weighted features, for which the model has only keys. It extracts the names
- * of all features of the given rows, which also detects key collisions. 
+ * of all features of the given rows, which also detects key collisions.
  */
 public final class StrongestFeatures {
     /** The number of named features per label. */

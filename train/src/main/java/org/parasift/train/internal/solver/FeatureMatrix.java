@@ -2,11 +2,9 @@ package org.parasift.train.internal.solver;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.train.internal.fit.MatrixExtractor;
 
 /**
