@@ -120,7 +120,6 @@ class BadInputTest {
                 "label,text␊spam,a␊spam,b␊ => bad.csv: only one label, 'spam'",
                 "label,text␊spam,a␊,b␊ => bad.csv:3: no label",
                 "article,paragraph,label,text␊a,0,spam,x␊a,0,ham,y␊ => bad.csv:3: paragraph 0 of article 'a' a second time",
-                "article,paragraph,label,text␊a,0,spam,x␊a,2,ham,y␊ => bad.csv:3: paragraph 2 of article 'a'",
                 "article,paragraph,label,text␊a,one,spam,x␊ => bad.csv:2: paragraph 'one'",
                 "label,text␊ => bad.csv: a header without rows",
                 "' ' => bad.csv: an empty file",

@@ -3,7 +3,9 @@ package org.parasift.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
@@ -11,6 +13,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
+import org.parasift.train.fit.TrainerSpec;
 
 class FittedIdfTest {
     @Test
@@ -23,6 +26,7 @@ class FittedIdfTest {
                 .toList();
         Model model = Training.of(texts, labels)
                 .recipe(FeatureRecipe.parse("texts"))
+                .trainer(TrainerSpec.USUAL)
                 .run()
                 .classifier()
                 .model();
@@ -31,10 +35,15 @@ class FittedIdfTest {
         FeatureExtractor features = FeatureRecipe.texts().fit(texts);
         Idf fitted = features.idf().orElseThrow();
         assertThat(features.recipe()).isEqualTo(FeatureRecipe.parse("texts"));
-        assertThat(fitted.size()).isEqualTo(stored.size());
+        Map<Long, Float> byKey = new HashMap<>();
         for (int i = 0; i < fitted.size(); i++) {
-            assertThat(fitted.key(i)).isEqualTo(stored.key(i));
-            assertThat(fitted.weight(i)).isEqualTo(stored.weight(i));
+            byKey.put(fitted.key(i), fitted.weight(i));
+        }
+        // A model omits the 24 items, their 24 pairs with a day, and the six pairs with a day that fewer than three
+        // texts have.
+        assertThat(stored.size()).isEqualTo(fitted.size() - 54);
+        for (int i = 0; i < stored.size(); i++) {
+            assertThat(byKey).containsEntry(stored.key(i), stored.weight(i));
         }
     }
 }

@@ -24,7 +24,7 @@ class TrainingMessagesTest {
             "The bank raised interest rates",
             "Shares fell after weak profits",
             "Inflation slowed in March");
-    private static final List<String> LABELS = List.of("sport", "sport", "sport", "business", "business", "business");
+    private static final List<String> LABELS = List.of("a", "b", "a", "b", "a", "b");
 
     @Test
     void labelsThatLookLikeOptionsStay() {
@@ -73,6 +73,6 @@ class TrainingMessagesTest {
         TrainerConfig config =
                 TrainerConfig.read(Path.of(System.getProperty("parasift.root", ".."), "train/configs/sgd.xml"));
         assertThat(Training.of(TEXTS, LABELS).trainer(config).run().model().labels())
-                .containsExactly("business", "sport");
+                .containsExactly("a", "b");
     }
 }

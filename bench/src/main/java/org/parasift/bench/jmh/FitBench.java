@@ -6,17 +6,18 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.fit.LinearTrainer;
+import org.parasift.train.internal.fit.MatrixExtractor;
+import org.parasift.train.internal.solver.FeatureMatrix;
 import org.tribuo.util.tokens.Tokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast is a model trained, given the same algorithm and settings in Parasift's pipeline and in Tribuo's? Parasift's
- * time includes the export, a parity check on every row and, for SVMs, probability calibration. It solves LibLinear's
+ * How fast is a model trained, given the same algorithm and settings in Parasift's pipeline and in Tribuo's? Both keep
+ * all features. For SVMs, Parasift's time includes the five folds that calibrate the probabilities. It solves LibLinear's
  * problems with its own coordinate descent and reaches the same solution.
  */
 @State(Scope.Thread)
@@ -30,15 +31,19 @@ public class FitBench {
     private final List<Example> examples = texts.stream()
             .map(text -> Example.ofText("text", text.text(), text.label(), ""))
             .toList();
+    private final List<String> labels =
+            texts.stream().map(LabelledText::label).distinct().sorted().toList();
     private final long bytes = LabelledText.utf8Bytes(texts);
 
     /** Trains with Parasift and returns the feature count. */
     @Benchmark
-    @Label(value = "Parasift, with export and parity check", ours = true)
+    @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) {
         work.add(bytes, texts.size());
-        return ModelImpl.of(Fitter.fit(examples, Recipe.texts(), TrainerSpec.parse(trainer), TribuoPipeline.SEED))
-                .size();
+        FeatureMatrix rows =
+                MatrixExtractor.extract(examples, labels, Recipe.texts().compile());
+        return LinearTrainer.train(TrainerSpec.parse(trainer), rows, TribuoPipeline.SEED)
+                .columns();
     }
 
     /** Trains with Tribuo on Parasift's tokens, which gives the same features. */

@@ -115,16 +115,12 @@ class ModelBenchmarksTest {
     void bothFitTheSameFeatures() {
         FitBench logistic = new FitBench();
         long tribuos = BenchmarkMethods.call(logistic, "tribuo", new Counters());
-        assertThat(BenchmarkMethods.call(logistic, "parasift", new Counters()))
-                .as("features whose weight has stayed 0 are left out")
-                .isBetween(tribuos * 9 / 10, tribuos);
+        assertThat(BenchmarkMethods.call(logistic, "parasift", new Counters())).isEqualTo(tribuos);
         for (String trainer : List.of("liblinear(loss=svm)", "liblinear(loss=logistic)")) {
             FitBench bench = new FitBench();
             bench.trainer = trainer;
             assertThat(BenchmarkMethods.call(bench, "tribuo", new Counters())).isEqualTo(tribuos);
-            assertThat(BenchmarkMethods.call(bench, "parasift", new Counters()))
-                    .as("texts that are far from the margin give no feature a weight")
-                    .isBetween(tribuos / 10, tribuos);
+            assertThat(BenchmarkMethods.call(bench, "parasift", new Counters())).isEqualTo(tribuos);
         }
         assertThat(BenchmarkMethods.call(new FitBench(), "tribuoUniversal", new Counters()))
                 .isGreaterThan(tribuos / 2);

@@ -33,7 +33,7 @@ public final class MultiLabelText {
             text.append(candidates(result));
         }
         text.append(scores(result.scores(), SUMMARY_LABELS));
-        text.append("\n"
+        text.append("\n" + TrainingMethodText.recipeLine(result.chosen().candidate())
                 + TrainingMethodText.trainerLine(result.classifier().model().manifest()));
         text.append("threshold " + rule(result.classifier().model()) + "\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.summary.TrainerName;
 import org.parasift.train.internal.tuning.LabelOptions;
 
@@ -26,6 +28,16 @@ final class TrainingMethodText {
     /** Returns the line {@code trainer} for the manifest of any model. */
     static String trainerLine(Map<String, String> manifest) {
         return "trainer   " + TrainerName.of(manifest) + "\n";
+    }
+
+    /** Returns the line {@code recipe}, with the weight of any vectors against the words. */
+    static String recipeLine(Candidate settings) {
+        return "recipe    " + settings.name()
+                + settings.recipe().families().stream()
+                        .filter(VectorColumns.class::isInstance)
+                        .map(vectors -> ", with vectors of length " + ((VectorColumns) vectors).scale())
+                        .collect(Collectors.joining())
+                + "\n";
     }
 
     private static String thresholds(Model model) {

@@ -34,7 +34,7 @@ public final class TrainingText {
                 + (result.choice().tried().size() > 1 ? table(result.choice()) : "")
                 + ScoreTable.of(result.evaluation()) + "\n"
                 + result.unseenSites().map(TrainingText::unseenSites).orElse("")
-                + written(result, files, toFile)
+                + TrainingMethodText.recipeLine(result.choice().best()) + written(result, files, toFile)
                 + GainText.fromScratch(result.corpus(), result.evaluation());
     }
 

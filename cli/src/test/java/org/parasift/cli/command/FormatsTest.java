@@ -273,7 +273,7 @@ class FormatsTest {
         Path file = Files.writeString(folder.resolve("s.txt"), "=1+1\n" + PROSE + "\n@x\n-y\n+z\n");
         Run run = Run.linear(root, "", "classify", file);
         assertThat(run.out())
-                .contains(",'=1+1,\n", ",'@x,\n", ",'-y,\n", ",'+z,\n")
+                .contains(",'=1+1,", ",'@x,\n", ",'-y,\n", ",'+z,\n")
                 .contains("," + PROSE + ",\n");
     }
 

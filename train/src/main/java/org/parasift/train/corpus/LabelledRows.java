@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.parasift.io.internal.data.Ambiguity;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DataReader;
@@ -231,7 +232,11 @@ final class LabelledRows {
 
     /** Keeps the texts with the same name in one fold if possible, and says whether it is. */
     private String group(List<String> names) {
-        Optional<List<Row>> grouped = TextGroups.assign(rows, names, kind == Kind.MULTI_LABEL);
+        Optional<List<Row>> grouped = TextGroups.assign(
+                        rows.stream().map(Row::label).toList(), names, kind == Kind.MULTI_LABEL)
+                .map(groups -> IntStream.range(0, rows.size())
+                        .mapToObj(i -> rows.get(i).inGroup(groups.get(i)))
+                        .toList());
         grouped.ifPresent(marked -> Collections.copy(rows, marked));
         return grouped.isPresent()
                 ? "and held out together"

@@ -2,8 +2,6 @@ package org.parasift.train.eval;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.parasift.train.internal.metrics.BootstrapBounds;
 import org.parasift.train.internal.metrics.Bounds;
 import org.parasift.train.internal.metrics.ExactBounds;
@@ -30,21 +28,19 @@ public enum Intervals {
     private static final int MIN_ARTICLES = 5;
 
     /** Returns the interval of each metric, by name. */
-    SortedMap<String, Scores.Interval> of(Metrics metrics, long seed) {
-        TreeMap<String, Scores.Interval> intervals = new TreeMap<>();
+    Map<String, Range> of(Metrics metrics, long seed) {
         if (this == NONE) {
-            return intervals;
+            return Map.of();
         }
-        Map<String, Range> exact = ranges(metrics.rows, new ExactBounds(metrics));
+        Map<String, Range> intervals = ranges(metrics.rows, new ExactBounds(metrics));
         if (metrics.rows.articles < MIN_ARTICLES) {
-            exact.keySet().forEach(name -> intervals.put(name, Scores.Interval.UNKNOWN));
+            intervals.replaceAll((_, _) -> new Range(0, 1));
             return intervals;
         }
         Bounds sampled = Jackknife.suits(metrics.rows)
                 ? new NormalBounds(metrics)
                 : new BootstrapBounds(metrics, this == ALL, seed);
-        ranges(metrics.rows, sampled).forEach((name, range) -> exact.merge(name, range, Range::union));
-        exact.forEach((name, range) -> intervals.put(name, new Scores.Interval(range.low(), range.high())));
+        ranges(metrics.rows, sampled).forEach((name, range) -> intervals.merge(name, range, Range::union));
         return intervals;
     }
 

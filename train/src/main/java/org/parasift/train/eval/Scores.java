@@ -148,6 +148,8 @@ public record Scores(
                     labels.get(l),
                     new PerLabel(counts.precision(l), counts.recall(l), counts.f1(l), counts.support(l)));
         }
+        TreeMap<String, Interval> ranges = new TreeMap<>();
+        intervals.of(metrics, seed).forEach((name, range) -> ranges.put(name, new Interval(range.low(), range.high())));
         return new Scores(
                 labels,
                 counts.accuracy(),
@@ -160,7 +162,7 @@ public record Scores(
                 metrics.calibrationError(),
                 metrics.kept(),
                 metrics.recallAtKept(),
-                intervals.of(metrics, seed));
+                ranges);
     }
 
     /** Returns a table with the precision, recall, F1 and support of each label, the accuracy and the macro average. */

@@ -6,7 +6,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.parasift.train.internal.fit.LinearTrainer;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.LibLinearSolver;
@@ -106,7 +105,8 @@ public final class SolverTrainer implements Trainer<Label> {
             return NaiveBayesTrainer.train(rows, bayes.alpha());
         }
         if (spec instanceof TrainerSpec.LibLinear linear) {
-            LibLinearProblem problem = LinearTrainer.problem(linear);
+            LibLinearProblem problem = new LibLinearProblem(
+                    linear.loss() == TrainerSpec.LibLinear.Loss.SVM, linear.cost(), linear.eps(), linear.balanced());
             // The logistic regressions of a multi-label model share their features.
             return MatrixDataset.sharedFeatures(examples)
                     .map(packed -> LibLinearSolver.logistic(problem, rows, packed, seed))

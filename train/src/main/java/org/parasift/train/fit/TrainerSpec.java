@@ -11,7 +11,7 @@ import java.util.Map;
  * default values.
  */
 public sealed interface TrainerSpec {
-    /** The default of {@link SolverTrainer}, and of a run that names only a recipe: logistic regression with 5 epochs. */
+    /** The default of {@link SolverTrainer}: logistic regression with 5 epochs. */
     TrainerSpec USUAL = new Logistic(5, 1.0, 0.1);
 
     /**

@@ -278,7 +278,6 @@ class DecisionCommandsTest {
         Run train = Run.in(root, labels, "train", "-", "-o", root.resolve("dash/m.psm"));
         assertThat(train.code()).as(train.err()).isZero();
         assertThat(train.out()).startsWith("data      -: 5 articles, 99 paragraphs");
-        Run.in(root, "", "train", "--trainer", "logistic", "-o", root.resolve("model/parasift.psm"));
         Run scores = Run.in(root, labels, "evaluate", "-", "-m", model, "--json", "-");
         assertThat(JSON.readTree(scores.out()).path("scored").asInt()).isEqualTo(99);
         Run page = Run.in(root, labels, "evaluate", "-", "-m", model, "--report", "-");

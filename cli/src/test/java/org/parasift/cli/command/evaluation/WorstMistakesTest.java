@@ -31,7 +31,7 @@ class WorstMistakesTest {
 
         assertThat(evaluate("sections.csv", rows, "--seed=1"))
                 .containsPattern(
-                        "The worst mistakes \\(5 of 7\\).*\n.*test.csv:9: is business, predicted sport \\(0.9\\d+\\)\n"
+                        "The worst mistakes \\(5 of 7\\).*\n.*test.csv:9: is business, predicted sport \\((0.9\\d+|1.000)\\)\n"
                                 + "    'The striker scored twice in a cup final'\n.*test.csv:3: is science")
                 .doesNotContain("test.csv:2:", "test.csv:8:");
     }

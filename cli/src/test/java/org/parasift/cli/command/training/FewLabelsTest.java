@@ -45,7 +45,7 @@ class FewLabelsTest {
 
     @Test
     void theDefaultRunClassifiesUnseenWordsByMeaning() {
-        assertThat(train(ROWS).out()).containsPattern("chosen .* recipe texts\\+vectors");
+        assertThat(train(ROWS).out()).contains("recipe    texts+vectors, with vectors of length 1.0\n");
         assertThat(labels("basketball playoffs\nstock market dividends\nFu\u00dfballspiel\n"))
                 .isEqualTo("a\nb\na\n");
     }
@@ -61,13 +61,13 @@ class FewLabelsTest {
         String out = train(ROWS).out()
                 + train(ROWS, "--trainer", "logistic", "--trainer", "naive-bayes")
                         .out();
-        List<String> names = Pattern.compile("recipe (\\S+)")
+        List<String> names = Pattern.compile("recipe +([^\\s,]+)")
                 .matcher(out)
                 .results()
                 .map(name -> name.group(1))
                 .distinct()
                 .toList();
-        assertThat(names).containsExactly("texts+vectors", "words", "texts");
+        assertThat(names).containsExactly("texts+vectors", "texts");
         names.forEach(name -> train(ROWS, "--recipe", name, "--trainer", "naive-bayes"));
     }
 

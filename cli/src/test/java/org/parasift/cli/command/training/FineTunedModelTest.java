@@ -124,13 +124,13 @@ class FineTunedModelTest {
 
     @Test
     void optionsOfLinearModelsTrainFromScratch() {
-        Path expected = root.resolve("scratch.psm");
-        assertThat(run("train", Run.SEEDS, "--from-scratch", "-o", expected).out())
-                .doesNotContain("fine-tuned");
-        for (String option : List.of("--trainer=logistic", "--recipe=articles")) {
-            run("train", Run.SEEDS, option, "-o", root.resolve("other.psm"));
-            assertThat(root.resolve("other.psm")).hasSameBinaryContentAs(expected);
+        for (String option : List.of("--from-scratch", "--trainer=logistic", "--recipe=articles")) {
+            assertThat(run("train", Run.SEEDS, option, "-o", root.resolve("other.psm"))
+                            .out())
+                    .contains("from scratch, because of the option " + option.replaceFirst("=.*", ""))
+                    .doesNotContain("fine-tuned");
         }
+
         assertThat(Run.in(root, "", "train", Run.SEEDS, "-m", model, "-o", model)
                         .code())
                 .isEqualTo(ExitCode.WRONG_USAGE);

@@ -23,7 +23,7 @@ class TrainingBaselineTest {
                 .containsPattern("\ngain .*built-in")
                 .doesNotContain("best baseline");
         assertThat(report())
-                .contains("Without this training, <b>built-in", "own solver, run through Tribuo")
+                .contains("Without this training, <b>built-in", "own solver")
                 .doesNotContain("The best baseline", "LibLinear logistic");
     }
 

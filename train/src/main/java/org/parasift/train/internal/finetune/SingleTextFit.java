@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -16,6 +17,7 @@ import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.MarginScaling;
 import org.parasift.train.internal.solver.SvmProblem;
+import org.parasift.train.internal.solver.SvmSolver;
 
 /**
  * Fits the regression for texts without an article, on all rows and without each fold, in one run of the linear SVM that also
@@ -80,9 +82,8 @@ final class SingleTextFit {
      */
     SingleTextFit(Model start, SingleTexts texts, Split split, long seed) {
         List<Row> rows = texts.rows();
-        List<Row> table = texts.ofTable();
-        long spam = table.stream().filter(Row::isSpam).count();
-        double rarer = (double) Math.min(spam, table.size() - spam);
+        double rarer = Math.min(distinctTexts(texts, true), distinctTexts(texts, false));
+
         boolean hasRegression = ModelImpl.of(start).singleTexts().isPresent();
         this.texts = texts;
         this.trust = hasRegression ? 0 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * rarer);
@@ -95,10 +96,19 @@ final class SingleTextFit {
         this.foldOfRow = foldOfRow(rows, split);
 
         float[][] weights = new float[1 + split.folds()][];
-        this.heldOutMargins = SvmProblem.ofLabels(SVM, matrix, foldOfRow, split.folds(), seed)
-                .withOffsets(offsets(rows, hasRegression ? 1 : trust, SingleTexts.dropLogOdds(start)))
-                .solve(true, (fold, _, own) -> weights[1 + fold] = own, _ -> {});
+        SvmProblem problem = SvmProblem.ofLabels(SVM, matrix, foldOfRow, split.folds(), seed)
+                .withOffsets(offsets(rows, hasRegression ? 1 : trust, SingleTexts.dropLogOdds(start)));
+        this.heldOutMargins = SvmSolver.solve(problem, true, (fold, _, own) -> weights[1 + fold] = own, _ -> {});
         this.solutions = weights;
+    }
+
+    /** Counts the texts of one label. Copies say no more about the table's conventions than one text does. */
+    private static int distinctTexts(SingleTexts texts, boolean ofSpam) {
+        return texts.ofTable().stream()
+                .filter(row -> row.isSpam() == ofSpam)
+                .map(row -> row.text().text())
+                .collect(Collectors.toSet())
+                .size();
     }
 
     private static FeatureMatrix matrix(List<Row> rows, SingleTextColumns columns) {

@@ -29,6 +29,7 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.solver.SvmProblem;
+import org.parasift.train.internal.solver.SvmSolver;
 
 /**
  * Trains one binary classifier per label, each against all other texts (one-vs-rest). The features are extracted once and
@@ -164,13 +165,14 @@ public final class BinaryRelevance {
         MatrixExtractor.Extracted extracted = MatrixExtractor.weigh(counts, recipe);
         FeatureMatrix rows = extracted.rows();
         LabelWeights[] perLabel = new LabelWeights[labels.size()];
-        float[][] heldOut = new SvmProblem(
-                        LinearTrainer.problem(svm), rows, List.of(positives), foldOfRow, folds, null, seed)
-                .solve(
-                        false,
-                        (_, label, weights) -> perLabel[label] = constant(positives[label].cardinality(), rows)
-                                .orElseGet(() -> quantize(column -> weights[column], rows)),
-                        done -> progress.accept(100 * done / labels.size()));
+        SvmProblem problem =
+                new SvmProblem(LinearTrainer.problem(svm), rows, List.of(positives), foldOfRow, folds, null, seed);
+        float[][] heldOut = SvmSolver.solve(
+                problem,
+                false,
+                (_, label, weights) -> perLabel[label] = constant(positives[label].cardinality(), rows)
+                        .orElseGet(() -> quantize(column -> weights[column], rows)),
+                done -> progress.accept(100 * done / labels.size()));
         Fit fit = new Fit(rows.keys(), extracted.idf(), List.of(perLabel), LinearTrainer.provenance(svm, rows, seed));
         return new Validated(heldOut, () -> fit);
     }

@@ -111,6 +111,11 @@ public final class ExtractedRows {
         return MatrixExtractor.weigh(counts, recipe);
     }
 
+    /** Returns the number of rows, without the labels' names. */
+    int texts() {
+        return examples.size() - labelRows.size();
+    }
+
     /** Returns the row in the matrix of an instance that was passed to the constructor. */
     int number(Example row) {
         return Objects.requireNonNull(numbers.get(row));

@@ -1,7 +1,7 @@
 package org.parasift.train.internal.fit;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +19,7 @@ import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.MarginScaling;
 import org.parasift.train.internal.solver.SvmProblem;
+import org.parasift.train.internal.solver.SvmSolver;
 
 /**
  * Cross-validates a linear SVM and fits it on all rows, in one run of the solver over one matrix.
@@ -47,13 +48,14 @@ public record SvmFolds(List<Fold> folds, Model model, MarginScaling scaling, Map
             IntConsumer progress) {
         MatrixExtractor.Extracted extracted = rows.weighted();
         FeatureMatrix matrix = extracted.rows();
-        int[] foldOfRow = foldOfRow(rows, split, matrix.size());
+        int[] foldOfRow = foldOfRow(rows, split, matrix);
         SvmProblem problem =
                 SvmProblem.ofLabels(LinearTrainer.problem(trainer), matrix, foldOfRow, split.folds(), seed);
 
         float[][] ofAll = new float[problem.outputs()][];
         float[][][] ofFolds = new float[split.folds()][problem.outputs()][];
-        float[][] margins = problem.solve(
+        float[][] margins = SvmSolver.solve(
+                problem,
                 keepsModels,
                 (fold, output, weights) -> (fold == SvmProblem.NO_FOLD ? ofAll : ofFolds[fold])[output] = weights,
                 done -> progress.accept(100 * done / problem.outputs()));
@@ -61,7 +63,7 @@ public record SvmFolds(List<Fold> folds, Model model, MarginScaling scaling, Map
         // All scalings come first, because the probabilities overwrite the margins.
         List<MarginScaling> scalings = IntStream.range(SvmProblem.NO_FOLD, split.folds())
                 .parallel()
-                .mapToObj(fold -> MarginScaling.fit(margins, matrix, heldOutByOthers(fold, foldOfRow)))
+                .mapToObj(fold -> MarginScaling.fit(margins, matrix, heldOutByOthers(fold, foldOfRow, rows.texts())))
                 .toList();
         List<Fold> folds = new ArrayList<>();
         for (int fold = 0; fold < split.folds(); fold++) {
@@ -84,21 +86,25 @@ public record SvmFolds(List<Fold> folds, Model model, MarginScaling scaling, Map
         return new SvmFolds(folds, model, scaling, LinearTrainer.provenance(trainer, matrix, seed));
     }
 
-    private static int[] foldOfRow(ExtractedRows rows, Split split, int size) {
-        int[] foldOfRow = new int[size];
-        Arrays.fill(foldOfRow, SvmProblem.NO_FOLD);
+    /** A label's name always trains, except in a fold that holds out all rows of that label. */
+    private static int[] foldOfRow(ExtractedRows rows, Split split, FeatureMatrix matrix) {
+        int[] foldOfRow = new int[matrix.size()];
+        Map<Integer, Integer> onlyFold = new HashMap<>();
         for (int fold = 0; fold < split.folds(); fold++) {
-            for (Example row : split.test(fold)) {
-                foldOfRow[rows.number(row)] = fold;
+            for (Example example : split.test(fold)) {
+                int row = rows.number(example);
+                foldOfRow[row] = fold;
+                onlyFold.merge(matrix.label()[row], fold, (one, other) -> one.equals(other) ? one : SvmProblem.NO_FOLD);
             }
+        }
+        for (int name = rows.texts(); name < foldOfRow.length; name++) {
+            foldOfRow[name] = onlyFold.getOrDefault(matrix.label()[name], SvmProblem.NO_FOLD);
         }
         return foldOfRow;
     }
 
-    private static int[] heldOutByOthers(int fold, int[] foldOfRow) {
-        return IntStream.range(0, foldOfRow.length)
-                .filter(row -> foldOfRow[row] != SvmProblem.NO_FOLD && foldOfRow[row] != fold)
-                .toArray();
+    private static int[] heldOutByOthers(int fold, int[] foldOfRow, int texts) {
+        return IntStream.range(0, texts).filter(row -> foldOfRow[row] != fold).toArray();
     }
 
     /** Reuses the array of the margins if it has one per label, which halves the memory for many labels. */

@@ -1,7 +1,7 @@
 package org.parasift.train.internal.metrics;
 
 /** A method that gives the metrics of a set of predictions their 95% intervals. */
-public sealed interface Bounds permits BootstrapBounds, ExactBounds, NormalBounds {
+public interface Bounds {
     Range accuracy();
 
     Range macroF1();

@@ -19,11 +19,6 @@ public record Candidate(TrainerSpec trainer, Recipe recipe, String name) {
         return new Candidate(trainer, Recipe.named(recipeName).orElseThrow(), recipeName);
     }
 
-    /** Returns the settings for the story and spam of articles, where the layout matters more than the meaning. */
-    public static Candidate forCleaning() {
-        return of(TrainerSpec.USUAL, "articles");
-    }
-
     public String description() {
         return trainer + ", recipe " + name;
     }

@@ -20,6 +20,7 @@ import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.route.ArticleComparison.HeldOut;
 import org.parasift.train.internal.route.Objections.Change;
+import org.parasift.train.internal.scratch.DefaultSettings;
 import org.parasift.train.internal.scratch.LinearTraining;
 import org.parasift.train.internal.tuning.LabelOptions;
 
@@ -50,7 +51,7 @@ final class ArticleTuningRoute implements Route {
         ArticleFit tuned = new ArticleFit(base, corpus, options.seed());
 
         progress.step("training from scratch", 2, STEPS);
-        Candidate settings = Candidate.forCleaning();
+        Candidate settings = DefaultSettings.withLayout(corpus, Optional.empty());
         LinearTraining scratch = LinearTraining.of(
                 corpus, () -> options.split(corpus), settings, options, Progress.silent(progress.readsFoldModels()));
         List<Fold> scratchFolds = scratch.fitted();

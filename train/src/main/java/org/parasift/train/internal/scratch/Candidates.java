@@ -61,19 +61,22 @@ public record Candidates(List<Candidate> preferred, List<Candidate> challengers)
         if (corpus.standalone()) {
             return new Candidates(List.of(ofTexts), List.of());
         }
-        return CleaningLabels.areStandard(corpus) && vectors.isEmpty()
-                ? new Candidates(List.of(Candidate.forCleaning(), ofTexts), List.of())
-                : new Candidates(List.of(ofTexts), List.of(DefaultSettings.withLayout(corpus, vectors)));
+        Candidate withLayout = DefaultSettings.withLayout(corpus, vectors);
+        return CleaningLabels.areStandard(corpus)
+                ? new Candidates(List.of(withLayout, ofTexts), List.of())
+                : new Candidates(List.of(ofTexts), List.of(withLayout));
     }
 
     private static Candidates named(Corpus corpus, TrainingOptions options) {
+        TrainerSpec usual = DefaultSettings.forTexts(corpus, Optional.empty()).trainer();
+        List<Candidate> ofTexts = named(options, usual, "texts");
         if (corpus.standalone() || !options.recipes().isEmpty()) {
-            return new Candidates(named(options, TrainerSpec.USUAL, "texts"), List.of());
+            return new Candidates(ofTexts, List.of());
         }
-        List<Candidate> withLayout = named(options, TrainerSpec.USUAL, "articles");
+        List<Candidate> withLayout = named(options, usual, "articles");
         return CleaningLabels.areStandard(corpus)
                 ? new Candidates(withLayout, List.of())
-                : new Candidates(named(options, TrainerSpec.USUAL, "texts"), withLayout);
+                : new Candidates(ofTexts, withLayout);
     }
 
     /** Lists the candidates for multi-label data. */

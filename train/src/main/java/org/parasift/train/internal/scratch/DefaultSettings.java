@@ -54,7 +54,7 @@ public final class DefaultSettings {
     }
 
     /** Returns the same settings, with the features of the layout added. */
-    static Candidate withLayout(Corpus corpus, Optional<VectorTable> vectors) {
+    public static Candidate withLayout(Corpus corpus, Optional<VectorTable> vectors) {
         return of(corpus, corpus.labels().size(), Recipe.articles(), "articles", vectors);
     }
 

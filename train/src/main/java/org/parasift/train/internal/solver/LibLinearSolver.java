@@ -27,7 +27,7 @@ public final class LibLinearSolver {
     private static LinearFit svm(LibLinearProblem settings, FeatureMatrix rows, long seed) {
         SvmProblem problem = SvmProblem.ofLabels(settings, rows, folds(rows), FOLDS, seed);
         float[][] weights = new float[problem.outputs()][];
-        float[][] heldOut = problem.solve(false, (_, output, own) -> weights[output] = own, _ -> {});
+        float[][] heldOut = SvmSolver.solve(problem, false, (_, output, own) -> weights[output] = own, _ -> {});
         return MarginScaling.fit(heldOut, rows, IntStream.range(0, rows.size()).toArray())
                 .applyTo(weights);
     }

@@ -237,7 +237,7 @@ final class SvmBlock {
         }
     }
 
-    void publish(boolean wantsFolds, SvmProblem.Solutions solutions) {
+    void publish(boolean wantsFolds, SvmSolutions solutions) {
         for (int k = 0; k < lanes.length; k++) {
             if (wantsFolds || lanes[k].fold == SvmProblem.NO_FOLD) {
                 float[] own = new float[rows.columns() + 1];

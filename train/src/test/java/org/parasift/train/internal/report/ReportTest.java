@@ -255,7 +255,7 @@ class ReportTest {
                         "99 paragraphs are too few to estimate performance on other data.",
                         "2 articles in 1 cluster share text",
                         "memorized them: 0 of 99.",
-                        "Showing 2 of 2 errors, most confident first.",
+                        "Showing 3 of 3 errors, most confident first.",
                         "@media print",
                         "prefers-color-scheme: dark",
                         "parasift train seeds",

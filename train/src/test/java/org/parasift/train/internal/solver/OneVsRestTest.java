@@ -194,7 +194,7 @@ class OneVsRestTest {
     private static LinearFit margins(FeatureMatrix rows, LibLinearProblem spec) {
         SvmProblem problem = SvmProblem.ofLabels(spec, rows, new int[rows.size()], 0, 3);
         float[][] weights = new float[problem.outputs()][];
-        problem.solve(false, (_, output, own) -> weights[output] = own, _ -> {});
+        SvmSolver.solve(problem, false, (_, output, own) -> weights[output] = own, _ -> {});
         return new MarginScaling(1, 0, new double[rows.labels().size()]).applyTo(weights);
     }
 

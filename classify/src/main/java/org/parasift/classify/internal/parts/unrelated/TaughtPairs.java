@@ -40,7 +40,7 @@ final class TaughtPairs {
 
     private TaughtPairs(List<Example> examples) {
         this.examples = examples;
-        this.index = new SimilarRows(examples.stream().map(Example::features).toList(), TaughtSpam.UNRELATED);
+        this.index = new SimilarRows(examples.stream().map(Example::features).toList(), WordPairs.UNRELATED);
         for (Example example : examples) {
             int length = example.features.length;
             if (example.isSpam) {
@@ -56,7 +56,7 @@ final class TaughtPairs {
         }
         TaughtPairs storyRows = new TaughtPairs(asSpam(story)); // so that they are found
         return new TaughtPairs(examples.stream()
-                .filter(example -> !example.isSpam || storyRows.similarity(example.features) <= TaughtSpam.UNRELATED)
+                .filter(example -> !example.isSpam || storyRows.similarity(example.features) <= WordPairs.UNRELATED)
                 .toList());
     }
 

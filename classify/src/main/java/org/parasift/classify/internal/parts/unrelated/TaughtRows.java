@@ -110,7 +110,7 @@ final class TaughtRows {
         Set<Long> ofStory = new HashSet<>();
         forEach(story, text -> {
             for (Match match : matches(text)) {
-                if (match.similarity > TaughtSpam.UNRELATED) {
+                if (match.similarity > WordPairs.UNRELATED) {
                     ofStory.add(match.hash);
                 }
             }

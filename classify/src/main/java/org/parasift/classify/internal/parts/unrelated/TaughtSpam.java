@@ -13,9 +13,6 @@ import org.parasift.features.internal.page.AnalyzedPage;
 public final class TaughtSpam {
     public static final TaughtSpam NONE = new TaughtSpam(TaughtRows.NONE, TaughtPairs.NONE);
 
-    /** Up to this Jaccard similarity of words and word pairs, the score is unchanged. Replacing one word in ten leaves 0.75. */
-    static final double UNRELATED = 0.45;
-
     /** The log-odds that a copy gains, which is enough for a row that reads like story text. */
     private static final double COPY = 18;
 
@@ -42,8 +39,9 @@ public final class TaughtSpam {
             pairs.read(page, story[i], story[i]);
             hashes.read(pairs);
             double similarity = Math.max(rows.similarity(hashes), older.similarity(pairs));
-            if (similarity > UNRELATED && (i > 0 || similarity == 1)) {
-                changes[i] += Regression.fixedPoint(COPY * (similarity - UNRELATED) / (1 - UNRELATED));
+            if (similarity > WordPairs.UNRELATED && (i > 0 || similarity == 1)) {
+                changes[i] +=
+                        Regression.fixedPoint(COPY * (similarity - WordPairs.UNRELATED) / (1 - WordPairs.UNRELATED));
             }
         }
     }

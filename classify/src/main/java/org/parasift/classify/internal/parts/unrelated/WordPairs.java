@@ -12,6 +12,9 @@ import org.parasift.token.Tokens;
  * All numbers count as one word, and web addresses are skipped. Reusable; owned by one thread.
  */
 public final class WordPairs {
+    /** Up to this Jaccard similarity of words and word pairs, two texts are unrelated. Replacing one word in ten leaves 0.75. */
+    static final double UNRELATED = 0.45;
+
     private static final int ROW_BITS = 18;
 
     /** The number of rows. Stored models depend on it, and on the hashes. */

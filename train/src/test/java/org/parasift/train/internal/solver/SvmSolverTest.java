@@ -31,7 +31,7 @@ import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
 import org.tribuo.classification.liblinear.LinearClassificationType;
 import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
 
-class SvmProblemTest {
+class SvmSolverTest {
 
     private static final LibLinearProblem EXACT = new LibLinearProblem(true, 1, 1e-4, false);
 
@@ -86,7 +86,7 @@ class SvmProblemTest {
     void aFoldIsFittedAsIfItsRowsWereNotThere(int folds) {
         FeatureMatrix rows = rows(140, 3);
 
-        float[][] heldOut = problem(EXACT, rows, folds).solve(false, (_, _, _) -> {}, _ -> {});
+        float[][] heldOut = SvmSolver.solve(problem(EXACT, rows, folds), false, (_, _, _) -> {}, _ -> {});
 
         for (int fold = 0; fold < folds; fold++) {
             int left = fold;
@@ -142,7 +142,7 @@ class SvmProblemTest {
     void progressCanEndTheRun() {
         SvmProblem problem = problem(EXACT, rows(1000, 50), 5);
 
-        assertThatThrownBy(() -> problem.solve(false, (_, _, _) -> {}, _ -> {
+        assertThatThrownBy(() -> SvmSolver.solve(problem, false, (_, _, _) -> {}, _ -> {
                     throw new CancellationException();
                 }))
                 .isInstanceOf(CancellationException.class);
@@ -156,7 +156,7 @@ class SvmProblemTest {
 
     private static float[][] onAll(SvmProblem problem) {
         float[][] weights = new float[problem.outputs()][];
-        problem.solve(false, (_, output, own) -> weights[output] = own, _ -> {});
+        SvmSolver.solve(problem, false, (_, output, own) -> weights[output] = own, _ -> {});
         return weights;
     }
 
