@@ -85,7 +85,7 @@ class HelpLayoutTest {
 
     @Test
     void onlyTheFullHelpOfTrainHasTheDetailsOfItsMethods() {
-        String[] details = {"clearly worse than the starting model", "correct the topic filter", "10 million characters"};
+        String[] details = {"clearly worse than the starting model", "correct the topic filter", "20,000 rows"};
         assertThat(unwrapped(help("train --help"))).contains(details);
         assertThat(unwrapped(help("train -h")))
                 .contains("fine-tune the built-in model", "trained from scratch")

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
                 Fine-tuning takes articles or single paragraphs, and compares the result with a model from scratch by \
                 cross-validation. It writes nothing if the result is clearly worse than the starting model. Labels on \
                 whole articles correct the topic filter. A model from scratch is a linear SVM, with thresholds \
-                that find rare labels, and pretrained vectors on up to 10 million characters.
+                that find rare labels, and pretrained vectors on up to 20,000 rows.
 
                 Examples:
                   parasift train

@@ -36,10 +36,13 @@ public final class DefaultSettings {
     /** The stopping tolerance. One of 0.1 takes nearly twice as long, and changes the accuracy by less than 0.001. */
     private static final double EPS = 0.6;
 
-    // Vectors have the length 1 up to the first amount of text. It falls by a tenth for every factor of about three.
+    // Vectors have the length 1 up to this amount of text. It falls by a tenth for every factor of about three.
     private static final double CHARS_FOR_FULL_VECTORS = 10_000;
-    private static final long MAX_CHARS_FOR_VECTORS = 10_000_000;
     private static final int MIN_TENTHS = 4;
+
+    // Beyond either limit, vectors add under 0.001 to the accuracy on AG News and 20 Newsgroups, and take much of the time.
+    private static final int MAX_ROWS_FOR_VECTORS = 20_000;
+    private static final long MAX_CHARS_FOR_VECTORS = 8_000_000;
 
     private DefaultSettings() {}
 
@@ -62,7 +65,7 @@ public final class DefaultSettings {
         List<Example> rows = corpus.counted();
         long chars = rows.stream().mapToLong(row -> row.text().length()).sum();
         TrainerSpec svm = trainer(labels, rows.size(), chars);
-        if (vectors.isEmpty() && chars > MAX_CHARS_FOR_VECTORS) {
+        if (vectors.isEmpty() && (rows.size() > MAX_ROWS_FOR_VECTORS || chars > MAX_CHARS_FOR_VECTORS)) {
             return new Candidate(svm, words.with(Weighting.TFIDF), name);
         }
         List<FeatureFamily> families = new ArrayList<>(words.families());
