@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>32 MB for {@code clean}, {@code classify}, {@code explain}, {@code predict}, {@code restore}, {@code templates}
  *       and {@code tokenize}.
  *   <li>4 MB for {@code evaluate}, {@code compare} and {@code tune}.
- *   <li>2 MB for {@code train} and {@code train-topic}.
+ *   <li>8 MB for {@code train} and {@code train-topic}.
  * </ul>
  *
  * <p>An input of unknown size, such as a pipe, counts as large.
@@ -80,7 +80,7 @@ enum Tuning {
     OTHER(List.of(), "-XX:+UseSerialGC", List.of());
 
     /** Training and evaluation do more work per byte than cleaning, so the optimizing compiler pays off sooner. */
-    private static final long SMALL_FOR_TRAINING = 2 << 20;
+    private static final long SMALL_FOR_TRAINING = 8 << 20;
 
     private static final long SMALL_FOR_EVALUATION = 4 << 20;
 

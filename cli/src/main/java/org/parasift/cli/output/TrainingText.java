@@ -25,6 +25,9 @@ public final class TrainingText {
     /** The heading of the table of compared settings. */
     static final String TRIED = "How each of the tried settings scores on held-out rows\n";
 
+    /** The line on the data only counts any further labels. */
+    private static final int LISTED_LABELS = 30;
+
     private TrainingText() {}
 
     /** Describes a run from scratch without the {@linkplain #nextCommand next command}. */
@@ -123,7 +126,13 @@ public final class TrainingText {
                         : NumberFormats.count(corpus.articles().size(), "article") + ", ")
                 + NumberFormats.count(counted, corpus.standalone() ? "text" : "paragraph")
                 + (left > 0 ? " and " + left + " skipped as unsure" : "")
-                + "; labels " + String.join(", ", corpus.labels()) + "\n";
+                + "; labels " + labels(corpus.labels()) + "\n";
+    }
+
+    private static String labels(List<String> labels) {
+        int listed = Math.min(LISTED_LABELS, labels.size());
+        return String.join(", ", labels.subList(0, listed))
+                + (listed < labels.size() ? " and " + NumberFormats.grouped(labels.size() - listed) + " more" : "");
     }
 
     private static String unseenSites(Scores scores) {

@@ -90,7 +90,7 @@ class JvmOptionsTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             train a.csv,                          500000,  SHORT_TRAINING
-            train a.csv,                          2000000, TRAINING
+            train a.csv,                          9000000, TRAINING
             train a.csv --trainer-config=cart.xml, 500,    TRAINING
             train --shipped,                      0,       TRAINING
             evaluate a.csv,                       2000000, SHORT

@@ -2,13 +2,15 @@
  * Trains models on labelled rows. {@link Fitter} is the entry point:
  *
  * <ol>
- *   <li>{@code MatrixExtractor} extracts the features of all rows into a {@code FeatureMatrix}.
+ *   <li>{@code MatrixExtractor} extracts the features of all rows into a {@code FeatureMatrix}, and {@link CommonFeatures}
+ *       drops those that a model may not store.
  *   <li>{@code LinearTrainer} passes it to the Tribuo trainer that a {@link org.parasift.train.fit.TrainerSpec} describes.
  *   <li>{@code LinearExport} converts the weights to a {@link org.parasift.classify.Model} and checks its probabilities.
  *   <li>{@link StrongestFeatures} recovers the names of the highest-weighted features.
  * </ol>
  *
- * <p>{@link BinaryRelevance} trains multi-label models, and {@link TribuoFit} models that stay in Tribuo's format. The
+ * <p>{@link SvmFolds} replaces the second step for an SVM, whose folds are fitted together with the final model.
+ * {@link BinaryRelevance} trains multi-label models, and {@link TribuoFit} models that stay in Tribuo's format. The
  * markup model also uses {@link TreeFitter} for boosted trees and {@link TextScoreFitter} for n-gram scores.
  */
 @NullMarked

@@ -40,7 +40,8 @@ public final class DefaultSettings {
     private static final double CHARS_FOR_FULL_VECTORS = 10_000;
     private static final int MIN_TENTHS = 4;
 
-    // Beyond either limit, vectors add under 0.001 to the accuracy on AG News and 20 Newsgroups, and take much of the time.
+    // Beyond either limit, vectors add under 0.001 to the accuracy on AG News and 20 Newsgroups, and take much of the
+    // time.
     private static final int MAX_ROWS_FOR_VECTORS = 20_000;
     private static final long MAX_CHARS_FOR_VECTORS = 8_000_000;
 
