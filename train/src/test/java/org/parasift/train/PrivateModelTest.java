@@ -12,14 +12,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template;
+import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
@@ -28,6 +31,7 @@ import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
@@ -246,11 +250,33 @@ class PrivateModelTest {
         secrets.put("the line", bytesOf(line.key(Template.Match.WORDS)));
         secrets.put("the rows of its pairs", rowsOfPairs());
 
+        assertThat(storedFeatures()).noneMatch(name -> name.matches("word:(.* .*|ottoline|vantrask|" + PHONE + ")"));
         assertThat(secrets).containsKeys("word:ottoline vantrask", "word:garden socks", "word:" + PHONE);
         assertThat(secrets.keySet().stream().filter(name -> content.contains(secrets.get(name))))
                 .isEmpty();
         assertThat(Stream.of(SECRET, "vantrask", PHONE).filter(content.toLowerCase(Locale.ROOT)::contains))
                 .isEmpty();
+    }
+
+    /** Looks up the planted features in a linear model's IDF, which has every stored one. A search of the file
+     * would miss its shortened keys. */
+    private List<String> storedFeatures() throws IOException {
+        Path file = folder.resolve("own.psm");
+        // A multi-label model has whole keys.
+        if (!Files.exists(file) || ModelContainer.isMultiLabel(Files.readAllBytes(file))) {
+            return List.of();
+        }
+        Optional<IdfTable> idf = ModelImpl.of(ModelFile.read(file)).knowledge().idf();
+        List<String> found = new ArrayList<>();
+        idf.ifPresent(table -> {
+            Recipe.texts().compile().names(PLANTED).byKey().forEach((key, name) -> {
+                if (table.table().row(key) >= 0) {
+                    found.add(name);
+                }
+            });
+            assertThat(found).as("public words of the planted line").isNotEmpty();
+        });
+        return found;
     }
 
     private static String rowsOfPairs() {

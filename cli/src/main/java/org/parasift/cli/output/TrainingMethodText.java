@@ -1,11 +1,14 @@
 package org.parasift.cli.output;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.features.internal.family.CharGrams;
+import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.options.Candidate;
@@ -30,14 +33,17 @@ final class TrainingMethodText {
         return "trainer   " + TrainerName.of(manifest) + "\n";
     }
 
-    /** Returns the line {@code recipe}, with the weight of any vectors against the words. */
+    /** Returns the line {@code recipe}, with what the default learner has derived from the data. */
     static String recipeLine(Candidate settings) {
-        return "recipe    " + settings.name()
-                + settings.recipe().families().stream()
-                        .filter(VectorColumns.class::isInstance)
-                        .map(vectors -> ", with vectors of length " + ((VectorColumns) vectors).scale())
-                        .collect(Collectors.joining())
-                + "\n";
+        List<String> parts = new ArrayList<>();
+        for (FeatureFamily family : settings.recipe().families()) {
+            if (family instanceof CharGrams) {
+                parts.add("character n-grams");
+            } else if (family instanceof VectorColumns vectors) {
+                parts.add("vectors of length " + vectors.scale());
+            }
+        }
+        return "recipe    " + settings.name() + (parts.isEmpty() ? "" : ", with " + String.join(" and ", parts)) + "\n";
     }
 
     private static String thresholds(Model model) {

@@ -167,6 +167,7 @@ final class LabelledRows {
             String cell = record.text(Field.LABEL).strip();
             cells.add(cell);
             boolean nowhere = inArticles
+                    && kind != Kind.MULTI_LABEL
                     && record.text(Field.PARAGRAPH).isBlank()
                     && record.text(Field.LABEL).isBlank();
             if (nowhere) {
@@ -253,8 +254,12 @@ final class LabelledRows {
     }
 
     private void addArticles(List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata) {
+        if (kind == Kind.MULTI_LABEL && !articles.isEmpty()) {
+            addAsTexts(articles, metadata, "a text may have several labels");
+            return;
+        }
         if (rows.isEmpty() && Paragraphs.areSample(articles)) {
-            addSample(articles, metadata);
+            addAsTexts(articles, metadata, "the paragraph numbers are those of a sample");
             return;
         }
         for (Paragraphs article : articles) {
@@ -272,7 +277,8 @@ final class LabelledRows {
     }
 
     /** Adds the rows as standalone texts, in file order. */
-    private void addSample(List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata) {
+    private void addAsTexts(
+            List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata, String cause) {
         inArticles = false;
         List<Map.Entry<String, DataRecord>> sample = articles.stream()
                 .flatMap(article -> article.records().stream().map(record -> Map.entry(article.article(), record)))
@@ -288,10 +294,7 @@ final class LabelledRows {
                 names.add(row.getKey());
             }
         }
-        notices.add(
-                "the paragraph numbers are those of a sample, so the rows of an article are read as separate texts, "
-                        + group(names),
-                file);
+        notices.add(cause + ", so the rows of an article are read as separate texts, " + group(names), file);
     }
 
     /** Replaces each text with an article whose paragraphs are its lines. */

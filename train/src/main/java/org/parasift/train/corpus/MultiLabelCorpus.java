@@ -97,13 +97,6 @@ public final class MultiLabelCorpus {
         if (separator.isEmpty()) {
             throw new IllegalArgumentException("the label separator is empty");
         }
-        if (!texts.standalone()) {
-            throw new InputException(
-                    texts.file(),
-                    0,
-                    "paragraphs of articles",
-                    "one text per row, which --article-column \"\" selects in this file");
-        }
         requireNames(texts);
         Map<String, List<String>> byCell = new HashMap<>();
         List<List<String>> written = texts.counted().stream()

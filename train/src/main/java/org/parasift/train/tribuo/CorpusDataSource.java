@@ -117,7 +117,8 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @return {@link FeatureRecipe#articles()} for articles, and words and word pairs for standalone texts
      */
     public static FeatureRecipe defaultRecipe(Corpus corpus) {
-        return FeatureRecipe.parse(RowDataSource.defaultRecipe(corpus).toString());
+        return FeatureRecipe.parse(
+                RowDataSource.defaultRecipe(!corpus.standalone()).toString());
     }
 
     /**

@@ -79,7 +79,7 @@ class JavaMessagesTest {
     @Test
     void paragraphsCanBeReadAsTextsWithSeveralLabels() throws IOException {
         Path file = write("article,paragraph,text,label\na,0,Wheat exports rose,grain;trade\na,1,Rain is due,\n");
-        assertThatThrownBy(() -> MultiLabelCorpus.read(file)).hasMessageContaining("CsvColumns.withArticle(\"\")");
+        assertThat(MultiLabelCorpus.read(file)).hasToString(file + ": 2 texts (grain 1, trade 1)");
         MultiLabelCorpus texts = MultiLabelCorpus.read(file, CorpusOptions.of(CsvColumns.USUAL.withArticle("")), ";");
         assertThat(texts).hasToString(file + ": 2 texts (grain 1, trade 1)");
         assertThat(texts.texts().warnings())

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.train.internal.wording.ReadLog;
@@ -53,6 +56,23 @@ class MultiLabelCorpusTest {
     void readsACell(String cell, String expected) throws IOException {
         MultiLabelCorpus corpus = read("t.csv", "text,label\nsome text,\"" + cell.replace("\"", "\"\"") + "\"\n", ";");
         assertThat(String.join("|", corpus.labels(0))).isEqualTo(expected);
+    }
+
+    @Test
+    void rowsThatNameTheirArticleAreSeparateTextsThatShareAFold(@TempDir Path own) throws IOException {
+        Path file = Files.writeString(own.resolve("ids.csv"), """
+                article_id,label,text
+                a1,grain;trade,Wheat exports rose
+                a1,,The weather was mild
+                a2,oil,A tanker sank
+                a2,oil;trade,Crude imports fell
+                """);
+
+        MultiLabelCorpus corpus = MultiLabelCorpus.read(file);
+
+        assertThat(corpus.size()).isEqualTo(4);
+        assertThat(corpus.labels(1)).isEmpty();
+        assertThat(Split.of(corpus.texts(), 1).groups()).isEqualTo(2);
     }
 
     @Test
@@ -112,12 +132,5 @@ class MultiLabelCorpusTest {
                         "t.jsonl", "{\"text\": \"one\", \"label\": [{\"name\": \"a\"}, {\"name\": \"b\"}]}\n", ";"))
                 .isInstanceOf(InputException.class)
                 .hasMessageContainingAll("t.jsonl:1", "a nested list");
-    }
-
-    @Test
-    void paragraphsOfArticlesAreRefused() {
-        assertThatThrownBy(() -> read("t.csv", "article,paragraph,text,label\nx,0,one,a;b\nx,1,two,a\n", ";"))
-                .isInstanceOf(InputException.class)
-                .hasMessageContaining("CsvColumns.withArticle");
     }
 }

@@ -27,7 +27,7 @@ public final class SimulatedPredictions {
         for (int article = 0; article < articles; article++) {
             double signal = 4 * random.nextDouble();
             for (int row = 0; row < rowsAnArticle; row++) {
-                int actual = Math.min(random.nextInt(labelCount), random.nextInt(labelCount));
+                int actual = random.ints(2, 0, labelCount).min().orElseThrow();
                 rows.add(row("a" + article, labels, actual, signal, random));
             }
         }

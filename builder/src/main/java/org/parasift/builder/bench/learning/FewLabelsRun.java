@@ -199,8 +199,7 @@ public final class FewLabelsRun {
         Map<String, Learner> systems = new LinkedHashMap<>();
         systems.put(PARASIFT, FewLabelsRun::defaultRun);
         systems.put(TF_IDF, fixed(Recipe.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
-        systems.put(
-                "Parasift, settings for large data", fixed(Recipe.named("texts").orElseThrow(), TrainerSpec.USUAL));
+        systems.put("Parasift, --trainer logistic", fixed(Recipe.named("texts").orElseThrow(), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
             TunedCompetitor fastText = new TunedCompetitor.Peer(

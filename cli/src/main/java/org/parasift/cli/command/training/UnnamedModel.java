@@ -110,7 +110,11 @@ public final class UnnamedModel {
                 .filter(UnnamedModel::isOwnFile)
                 .map(key -> key.substring(HASH.length()))
                 .toList();
-        return 2 * before.stream().filter(corpus.sha256ByFile()::containsKey).count() > before.size();
+        return 2
+                        * before.stream()
+                                .filter(Set.copyOf(corpus.sha256ByFile().keySet())::contains)
+                                .count()
+                > before.size();
     }
 
     private static boolean isOwnFile(String key) {

@@ -1,8 +1,10 @@
 package org.parasift.train.internal.fit;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.IntFunction;
@@ -18,18 +20,18 @@ import org.parasift.train.internal.text.Hashes;
 /**
  * Finds the features that a model may store: those of at least three texts, and the single words of the pretrained vectors'
  * public vocabulary. Any other would quote the training data, because a key can be decoded, and a sentence can be put together
- * from its word pairs. An article counts as one text, and so do the copies of a text. Owned by one thread.
+ * from its word pairs. An article counts as one text, and so do the copies of a text, and texts that share an id. Owned by one thread.
  */
 public final class CommonFeatures {
 
-    private static final int MIN_TEXTS = 3;
+    private static final int COMMON = -1;
 
     /** The text of each row, counted from 1, or 0 for a copy of an earlier text. */
     private final int[] textOfRow;
 
-    // By feature: the number of texts that have it, and the last of them.
-    private int[] texts = new int[1 << 12];
-    private int[] lastText = new int[1 << 12];
+    // By feature: the first two texts that have it, or 0. A third one sets the second to COMMON.
+    private int[] first = new int[1 << 12];
+    private int[] second = new int[1 << 12];
 
     /** Prepares to count the features of rows, which are grouped by article. */
     CommonFeatures(List<Example> rows) {
@@ -40,12 +42,14 @@ public final class CommonFeatures {
                         : 0)
                 .toArray();
         Set<Long> seen = new HashSet<>();
+        Map<String, Integer> textOfGroup = new HashMap<>();
         textOfRow = new int[rows.size()];
         for (int row = 0; row < textOfRow.length; row++) {
-            if (beginsArticle(rows, row)) {
-                textOfRow[row] = seen.add(hashes[row]) ? seen.size() : 0;
-            } else {
+            String group = rows.get(row).metadata().group();
+            if (!beginsArticle(rows, row)) {
                 textOfRow[row] = textOfRow[row - 1];
+            } else if (seen.add(hashes[row])) {
+                textOfRow[row] = group.isEmpty() ? seen.size() : textOfGroup.computeIfAbsent(group, _ -> seen.size());
             }
         }
     }
@@ -82,22 +86,23 @@ public final class CommonFeatures {
         return row == 0 || !rows.get(row).article().equals(rows.get(row - 1).article());
     }
 
-    /** Counts a feature of a row. The rows of an article come together, and features are numbered from 0 as they come. */
+    /** Counts a feature of a row, in any order of rows. Features are numbered from 0 as they come. */
     void add(int row, int feature) {
-        if (feature >= texts.length) {
-            texts = Arrays.copyOf(texts, 2 * feature);
-            lastText = Arrays.copyOf(lastText, 2 * feature);
+        if (feature >= first.length) {
+            first = Arrays.copyOf(first, 2 * feature);
+            second = Arrays.copyOf(second, 2 * feature);
         }
         int text = textOfRow[row];
-        if (text != 0 && text != lastText[feature]) {
-            lastText[feature] = text;
-            texts[feature]++;
+        if (first[feature] == 0) {
+            first[feature] = text;
+        } else if (text != 0 && text != first[feature] && text != second[feature]) {
+            second[feature] = second[feature] == 0 ? text : COMMON;
         }
     }
 
     /** Returns a thread-safe test of the number of a feature that was counted, given the key of each. */
     IntPredicate mayStore(long[] keys) {
         Subwords publicWords = VectorTable.builtIn().subwords();
-        return feature -> texts[feature] >= MIN_TEXTS || publicWords.hasWord(keys[feature]);
+        return feature -> second[feature] == COMMON || publicWords.hasWord(keys[feature]);
     }
 }

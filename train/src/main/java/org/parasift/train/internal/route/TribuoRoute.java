@@ -21,6 +21,7 @@ import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingManifest;
 import org.parasift.train.internal.tribuo.RowDataSource;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** Cross-validates any Tribuo classification trainer, and trains it on all rows. The model is neither calibrated nor compacted. */
@@ -76,9 +77,15 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
         return new Outcome.Tribuo(REASON, corpus, split, trainer, model, evaluation, manifest, warnings);
     }
 
+    /** Only one recipe can be tried, so the layout is used only if the labels say that the rows are paragraphs. */
+    private Recipe defaultRecipe() {
+        return RowDataSource.defaultRecipe(
+                !corpus.standalone() && corpus.labels().stream().anyMatch(CleaningLabels::namesStory));
+    }
+
     private Recipe recipe(List<String> warnings) {
         Recipe given = options.recipes().isEmpty()
-                ? RowDataSource.defaultRecipe(corpus)
+                ? defaultRecipe()
                 : options.recipes().get(0).recipe();
         Recipe recipe =
                 options.vectors().map(table -> given.withVectors(table, true)).orElse(given);

@@ -89,13 +89,15 @@ final class SvmBlock {
         return new Lane(output, fold, positives, cost * perLabel / Math.max(1, positive), cost * negativeFactor);
     }
 
-    void solve() {
+    /** Solves the problems, and calls back before each pass. */
+    void solve(Runnable beforePass) {
         float eps = (float) problem.settings().eps();
         SplittableRandom random = new SplittableRandom(problem.seed());
         int[] all = IntStream.range(0, rows.size()).toArray();
         int[] active = all;
         boolean[] changed = new boolean[all.length];
         for (int pass = 0; pass < MAX_PASSES; pass++) {
+            beforePass.run();
             boolean isSolved = visit(active, NEGLIGIBLE * eps, changed, random) <= eps / 2;
             if (isSolved && active.length == all.length) {
                 return;

@@ -14,7 +14,7 @@ public final class SvmSolver {
      * Solves all problems.
      *
      * @param wantsFolds whether {@code solutions} also receives the weights of the folds
-     * @param progress receives the number of finished outputs, on the calling thread; it may throw to end the run
+     * @param progress receives the number of finished outputs, on the calling thread and at each of its passes; it may throw to end the run
      * @return by row and output, the margin under the fit without the row's fold; 0 for a row without a fold
      */
     public static float[][] solve(
@@ -32,11 +32,10 @@ public final class SvmSolver {
                 .forEach(_ -> {
                     try {
                         for (int index = next.getAndIncrement(); index < blocks; index = next.getAndIncrement()) {
-                            if (Thread.currentThread().equals(caller)) {
-                                progress.accept(index * SvmBlock.LANES / (folds + 1));
-                            }
+                            int done = index * SvmBlock.LANES / (folds + 1);
                             SvmBlock block = new SvmBlock(problem, index * SvmBlock.LANES, squares);
-                            block.solve();
+                            block.solve(Thread.currentThread().equals(caller) ? () -> progress.accept(done) : () -> {});
+
                             block.writeHeldOut(heldOut);
                             block.publish(wantsFolds, solutions);
                         }

@@ -53,9 +53,9 @@ public final class RowDataSource implements DataSource<Label> {
         this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
     }
 
-    /** Returns the default recipe of a corpus without IDF, which a Tribuo model would not store. */
-    public static Recipe defaultRecipe(Corpus corpus) {
-        return corpus.standalone() ? Recipe.texts().with(Weighting.SUBLINEAR_L2) : Recipe.articles();
+    /** Returns the default recipe for paragraphs or for single texts, without IDF, which a Tribuo model would not store. */
+    public static Recipe defaultRecipe(boolean forParagraphs) {
+        return forParagraphs ? Recipe.articles() : Recipe.texts().with(Weighting.SUBLINEAR_L2);
     }
 
     /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
@@ -44,6 +45,20 @@ class CommonFeaturesTest {
         List<Example> rows = new ArrayList<>();
         article.paragraphs().forEach(line -> rows.add(new Example(article, line.index(), "x", "", Sure.YES, "", 0)));
         assertThat(stored(rows)).doesNotContain("word:late fee");
+    }
+
+    @Test
+    void textsThatShareAnIdCountAsOneWhereverTheyAre() {
+        List<Example> rows = texts("late fee", "a late fee", "the late fee", "no late fee", "one late fee");
+
+        assertThat(stored(inGroups(rows, "a", "b", "a", "b", "a"))).doesNotContain("word:late fee");
+        assertThat(stored(inGroups(rows, "a", "b", "a", "c", "a"))).contains("word:late fee");
+    }
+
+    private static List<Example> inGroups(List<Example> rows, String... groups) {
+        return IntStream.range(0, groups.length)
+                .mapToObj(i -> rows.get(i).withMetadata(new Example.Metadata("", "", false, groups[i])))
+                .toList();
     }
 
     private static List<Example> texts(String... texts) {

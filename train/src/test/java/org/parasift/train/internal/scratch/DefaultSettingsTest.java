@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.features.internal.family.CharGrams;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -51,6 +52,23 @@ class DefaultSettingsTest {
     void theSettingsFollowTheData(int labels, int rows, long chars, double cost, double length) {
         assertThat(DefaultSettings.trainer(labels, rows, chars).cost()).isEqualTo(cost);
         assertThat(DefaultSettings.vectorLength(chars)).isEqualTo(length);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            The ministers met on Tuesday to discuss a ceasefire,   false
+            外交部长星期二举行会谈,                                    false
+            அமைச்சர்கள் செவ்வாய்க்கிழமை சந்தித்தனர்,                      true
+            Ministerit tapasivat tiistaina keskustellakseen aselevosta, true
+            """)
+    void wordsOutsideThePublicVocabularyGetCharacterNgrams(String text, boolean expected) {
+        List<Example> rows = List.of(Example.ofText("1", text, "a", ""), Example.ofText("2", text, "b", ""));
+        Corpus corpus =
+                new Corpus("t", "t", true, rows.stream().map(Example::article).toList(), rows, new TreeMap<>(), 0);
+
+        assertThat(DefaultSettings.forTexts(corpus, Optional.empty()).recipe().families().stream()
+                        .anyMatch(CharGrams.class::isInstance))
+                .isEqualTo(expected);
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
@@ -51,9 +53,8 @@ class SvmSolverTest {
             var margins = theirs.predict(example).getOutputScores();
             String own = example.getOutput().getLabel();
             String other = own.equals("label0") ? "label1" : "label0";
-            factors.add(Math.log(probabilities.get(own).getScore()
-                            / probabilities.get(other).getScore())
-                    / (margins.get(own).getScore() - margins.get(other).getScore()));
+            factors.add(Math.log(score(probabilities, own) / score(probabilities, other))
+                    / (score(margins, own) - score(margins, other)));
         }
 
         assertThat(factors.getFirst()).isPositive();
@@ -146,6 +147,10 @@ class SvmSolverTest {
                     throw new CancellationException();
                 }))
                 .isInstanceOf(CancellationException.class);
+    }
+
+    private static double score(Map<String, Label> scores, String label) {
+        return Objects.requireNonNull(scores.get(label)).getScore();
     }
 
     private static SvmProblem problem(LibLinearProblem settings, FeatureMatrix rows, int folds) {

@@ -157,10 +157,10 @@ final class TaughtRows {
     }
 
     private List<Match> matches(RowHashes text) {
-        if (!lengths.get(text.items())) {
-            return List.of();
-        }
         List<Match> matches = new ArrayList<>();
+        if (!lengths.get(text.items())) {
+            return matches;
+        }
         long copy = text.ofCopy();
         if (index.row(copy) >= 0) {
             matches.add(new Match(copy, owners[index.row(copy)], 1));
