@@ -34,7 +34,7 @@ class ParasiftIT {
         here = Files.createDirectories(folder.resolve("über all/my files"));
         Run run = launch(Map.of(), "train", Run.SEEDS.toAbsolutePath().toString());
         // The memory tests need a model that fits a very small heap.
-        assertThat(launch(Map.of(), "train", "--from-scratch", "-o", "linear.psm")
+        assertThat(launch(Map.of(), "train", "--recipe", "articles", "-o", "linear.psm")
                         .code())
                 .isZero();
         assertThat(run.code()).as(run.err()).isZero();

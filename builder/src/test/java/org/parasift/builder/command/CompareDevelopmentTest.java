@@ -93,7 +93,7 @@ class CompareDevelopmentTest {
     private static Path train(String name, String rows) throws IOException {
         Path model = models.resolve(name + ".psm");
         Run run = Run.program(
-                models, "train", write(models, name + ".csv", HEADER + rows), "--from-scratch", "-o", model);
+                models, "train", write(models, name + ".csv", HEADER + rows), "--trainer=logistic", "-o", model);
         assertThat(run.code()).as(run.err()).isZero();
         return model;
     }

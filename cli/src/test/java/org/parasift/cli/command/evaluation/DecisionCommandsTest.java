@@ -286,7 +286,10 @@ class DecisionCommandsTest {
         byte[] bytes = Files.readAllBytes(model);
         Run inspect = Run.in(root, new ByteArrayInputStream(bytes), "inspect", "-");
         assertThat(inspect.out())
-                .contains("file         standard input", "calibration  Platt, slope ", "): drop from 0.5");
+                .contains(
+                        "file         standard input",
+                        "calibration = none: the weights include a scaling on held-out folds",
+                        "): drop from 0.5");
         Path article = Run.SEEDS.resolve("000_e9ef81e98f718a95.txt");
         assertThat(Run.in(root, new ByteArrayInputStream(bytes), "classify", article, "-m", "-")
                         .out())

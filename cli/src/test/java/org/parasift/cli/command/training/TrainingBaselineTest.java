@@ -33,7 +33,7 @@ class TrainingBaselineTest {
         String table = trainWithReport(PARAGRAPHS, "--model=built-in");
         String f1 = table.replaceFirst("(?s).*\nbuilt-in +([.0-9]+) .*", "$1");
         String headline = "<b>built-in</b> scores label F1 " + f1;
-        assertThat(report()).contains(headline).containsPattern("Fine-tuned with Tribuo.*LibLinear");
+        assertThat(report()).contains(headline).containsPattern("Fine-tuned with Parasift.*SVM.*Tribuo.*LibLinear");
 
         assertThat(trainWithReport(PARAGRAPHS, "--recipe=words")).contains("texts, compared with built-in\n");
         assertThat(report()).contains(headline);
