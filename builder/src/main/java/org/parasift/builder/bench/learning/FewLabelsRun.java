@@ -120,7 +120,7 @@ public final class FewLabelsRun {
                         "Accuracy with few labels",
                         List.of(table),
                         hashes,
-                        "Parasift's settings were selected on other data sets, but these informed the use of vectors")
+                        "The training rows of AG News informed Parasift's settings, and these sets the use of vectors")
                 .withFinding(run.findings.get(1));
     }
 
