@@ -262,12 +262,12 @@ class PrivateModelTest {
      * would miss its shortened keys. */
     private List<String> storedFeatures() throws IOException {
         Path file = folder.resolve("own.psm");
+        List<String> found = new ArrayList<>();
         // A multi-label model has whole keys.
         if (!Files.exists(file) || ModelContainer.isMultiLabel(Files.readAllBytes(file))) {
-            return List.of();
+            return found;
         }
         Optional<IdfTable> idf = ModelImpl.of(ModelFile.read(file)).knowledge().idf();
-        List<String> found = new ArrayList<>();
         idf.ifPresent(table -> {
             Recipe.texts().compile().names(PLANTED).byKey().forEach((key, name) -> {
                 if (table.table().row(key) >= 0) {
