@@ -1,17 +1,17 @@
 package org.parasift.train.internal.fit;
 
 import com.oracle.labs.mlrg.olcut.util.Pair;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.parasift.train.internal.tribuo.Provenances;
-import org.tribuo.Dataset;
+import org.tribuo.Example;
 import org.tribuo.Model;
 import org.tribuo.MutableDataset;
+import org.tribuo.RealInfo;
 import org.tribuo.classification.Label;
 import org.tribuo.classification.LabelFactory;
 import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
@@ -36,24 +36,43 @@ public final class LogisticRegression {
     private static final Label POSITIVE = new Label("positive");
     private static final Label NEGATIVE = new Label("negative");
 
-    private final List<Row> rows = new ArrayList<>();
+    private final MutableDataset<Label> dataset =
+            new MutableDataset<>(new SimpleDataSourceProvenance("Parasift features", LABELS), LABELS);
 
-    private record Row(boolean isPositive, SparseRow features) {}
+    /** Tribuo's name of each column, or null if no example has a value there. */
+    private @Nullable String[] names = new String[0];
 
     /** Holds the fitted log-odds of the positive class, and Tribuo's provenance as manifest entries. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
 
-    /** Adds an example. Its features must not change afterwards. */
+    /** Adds an example. */
     public void add(boolean positive, SparseRow features) {
-        rows.add(new Row(positive, features));
+        add(positive, features, 1);
     }
 
     /** Adds an example that counts several times. Tribuo's LibLinear trainer ignores the weights of examples. */
     public void add(boolean positive, SparseRow features, int copies) {
+        // Tribuo rejects an example without features.
+        SparseRow values = features.isEmpty() ? new SparseRow().put(0, 0) : features;
+        Example<Label> example = values.example(positive ? POSITIVE : NEGATIVE, this::name);
         for (int copy = 0; copy < copies; copy++) {
-            add(positive, features);
+            dataset.add(example);
         }
+    }
+
+    /** Declares a new column as real-valued. Otherwise Tribuo would count each of its distinct values in a hash map. */
+    private String name(int column) {
+        if (column >= names.length) {
+            names = Arrays.copyOf(names, 2 * column + 1);
+        }
+        String name = names[column];
+        if (name == null) {
+            name = MatrixDataset.name(column);
+            names[column] = name;
+            dataset.getFeatureMap().put(new RealInfo(name));
+        }
+        return name;
     }
 
     /**
@@ -85,7 +104,7 @@ public final class LogisticRegression {
     public Fit fit(int features, double cost, double tolerance) {
         Model<Label> model = new LibLinearClassificationTrainer(
                         new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, tolerance)
-                .train(dataset(features));
+                .train(dataset);
         double[] weights = new double[features];
         // The alternative, getInnerModels, copies the model by printing and parsing it.
         for (Pair<String, Double> feature :
@@ -93,20 +112,6 @@ public final class LogisticRegression {
             weights[HexFormat.fromHexDigits(feature.getA())] = rounded(feature.getB());
         }
         return new Fit(rounded(bias(model)), weights, Provenances.of(model));
-    }
-
-    private Dataset<Label> dataset(int features) {
-        String[] names = IntStream.range(0, Math.max(1, features))
-                .mapToObj(MatrixDataset::name)
-                .toArray(String[]::new);
-        MutableDataset<Label> dataset =
-                new MutableDataset<>(new SimpleDataSourceProvenance("Parasift features", LABELS), LABELS);
-        for (Row row : rows) {
-            // Tribuo rejects an example without features.
-            SparseRow values = row.features.isEmpty() ? new SparseRow().put(0, 0) : row.features;
-            dataset.add(values.example(row.isPositive ? POSITIVE : NEGATIVE, names));
-        }
-        return dataset;
     }
 
     /** Returns the log-odds of an example whose only value is 0. */

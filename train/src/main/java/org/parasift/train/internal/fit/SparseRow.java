@@ -1,6 +1,7 @@
 package org.parasift.train.internal.fit;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import org.tribuo.Example;
 import org.tribuo.classification.Label;
 import org.tribuo.impl.ArrayExample;
@@ -40,8 +41,8 @@ public final class SparseRow {
         return size == 0;
     }
 
-    /** Returns the row as a Tribuo example, given the ascending names of all columns. */
-    Example<Label> example(Label label, String[] names) {
+    /** Returns the row as a Tribuo example, given names that ascend with the columns. */
+    Example<Label> example(Label label, IntFunction<String> names) {
         long[] byColumn = new long[size];
         Arrays.setAll(byColumn, i -> (long) columns[i] << Integer.SIZE | i);
         Arrays.sort(byColumn); // faster than Tribuo's sorting by name
@@ -49,7 +50,7 @@ public final class SparseRow {
         double[] ownValues = new double[size];
         for (int n = 0; n < size; n++) {
             int i = (int) byColumn[n];
-            ownNames[n] = names[columns[i]];
+            ownNames[n] = names.apply(columns[i]);
             ownValues[n] = values[i];
         }
         return new ArrayExample<>(label, ownNames, ownValues);
