@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,10 +50,11 @@ class OwnLabelsTest {
     /** Writes a table in which the rare label occurs only with "police", but in fewer than half of those rows. */
     private Path rareLabel() throws IOException {
         StringBuilder table = new StringBuilder("label,text\n");
+        Random unrelatedToLabel = new Random(1);
         for (int i = 0; i < 300; i++) {
             table.append(i < 24 ? "1," : "0,")
                     .append(i < 70 ? "police " : "envoys ")
-                    .append("q" + (1000 + i * 37 % 300) + "\n");
+                    .append("q" + unrelatedToLabel.nextInt(100_000, 1_000_000) + "\n");
         }
         return Files.writeString(folder.resolve("rare.csv"), table);
     }
