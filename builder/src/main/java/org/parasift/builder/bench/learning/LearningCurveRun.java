@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -16,16 +17,17 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.scratch.DefaultSettings;
 
 /**
  * Trains on growing samples from half of a corpus and scores on the other half. The halves share no site or near-duplicate.
@@ -96,8 +98,13 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         return parts.stream().flatMap(List::stream).toList();
     }
 
-    private static Model fromScratch(List<Example> rows) {
-        return Fitter.fit(rows, Recipe.articles(), TrainerSpec.USUAL, 1);
+    private Model fromScratch(List<Example> rows) {
+        List<Article> articles = Example.byArticle(rows).values().stream()
+                .map(own -> own.getFirst().article())
+                .toList();
+        Corpus sample = new Corpus(corpus.name(), corpus.file(), false, articles, rows, corpus.sha256ByFile(), 0);
+        Candidate settings = DefaultSettings.withLayout(sample, Optional.empty());
+        return Fitter.fit(rows, settings.recipe(), settings.trainer(), 1);
     }
 
     private static List<Decisions> score(List<Halves> halves, Function<Halves, Model> train) {
