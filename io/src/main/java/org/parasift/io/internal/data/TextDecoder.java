@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Decodes UTF-8, into which {@link EncodedInput} has converted any other known charset. Invalid bytes and NUL are errors,
@@ -20,6 +21,11 @@ import java.util.Optional;
 public final class TextDecoder {
     /** Ends the error message for bytes whose charset is not known. */
     public static final String ADVICE = "convert the file, or name its charset, as in --encoding windows-1252";
+
+    /** What the errors of this class and of {@link Charsets#whyUnavailable} have found. Advice may be reworded, but this is not. */
+    private static final Pattern UNDECODABLE =
+            Pattern.compile("(?:byte 0x\\p{XDigit}{2} at offset \\d+|NUL at byte \\d+|malformed bytes|UTF-8 text"
+                    + "|', which (?:Java does not support|this Java runtime lacks)) \\(expected ");
 
     private final boolean lenient;
 
@@ -48,6 +54,11 @@ public final class TextDecoder {
     /** Creates a decoder that never fails. */
     public static TextDecoder replacing() {
         return new TextDecoder(Optional.empty(), true);
+    }
+
+    /** Returns whether the reason of a failure is that bytes of a file or page could not be decoded, in whichever charset. */
+    public static boolean isUndecodable(String reason) {
+        return UNDECODABLE.matcher(reason).find();
     }
 
     /** {@return the number of malformed sequences and NUL chars replaced} */
