@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.netpreserve.jwarc.HttpParser;
 import org.netpreserve.jwarc.MessageHeaders;
 import org.parasift.io.internal.data.BulkFilter;
@@ -21,6 +23,12 @@ import org.parasift.io.internal.document.ReadSettings;
  */
 @SuppressWarnings("ArrayRecordComponent") // responses are not compared
 record HttpResponse(int status, MessageHeaders header, byte[] body) {
+    /** A chunk size, which may be padded with zeros and followed by extensions (RFC 9112, section 7.1). */
+    private static final Pattern CHUNK_SIZE = Pattern.compile("(?s)\\s*+0*(\\p{XDigit}{1,7})\\s*+(?:;.*)?");
+
+    /** A body, and whether it ends before the end that the server announced. */
+    record Content(byte[] bytes, boolean brokeOff) {}
+
     /** Returns whether the bytes begin like a response. */
     static boolean isAnswer(byte[] block) {
         return new String(block, 0, Math.min(4, block.length), StandardCharsets.ISO_8859_1).equals("HTTP");
@@ -59,16 +67,24 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
         return String.join(", ", header.all(name));
     }
 
-    /** Returns the decoded body. Throws {@link IOException} if it is damaged, truncated or too large. */
-    byte[] content(ReadSettings options, boolean truncated) throws IOException {
+    /** Returns the decoded body. Throws {@link IOException} if it cannot be decoded or is too large. */
+    Content content(ReadSettings options, boolean truncated) throws IOException {
         boolean chunked = field("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked");
-        byte[] sent = chunked ? joined(body, truncated) : body;
-        if (sent.length == 0) {
+        Content sent = chunked ? joined(body, truncated) : new Content(body, body.length < announcedLength());
+        if (sent.bytes.length == 0) {
             return sent;
         }
-        try (InputStream in = Decompression.openBody(sent, field("Content-Encoding"), options.largestRatio())) {
-            return DocumentReader.readAll(truncated ? untilDamage(in) : in, options);
+        try (InputStream in = Decompression.openBody(sent.bytes, field("Content-Encoding"), options.largestRatio())) {
+            return new Content(DocumentReader.readAll(truncated ? untilDamage(in) : in, options), sent.brokeOff);
         }
+    }
+
+    /** Returns the {@code Content-Length}, or 0 if there is no valid one. */
+    private long announcedLength() {
+        return header.first("Content-Length")
+                .filter(length -> length.matches("0*\\d{1,18}"))
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     /** Ends a stream where decompression fails, provided that something was read. */
@@ -97,29 +113,33 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
      * Joins the chunks of a body, unless the crawler has already done so. jwarc 0.37.0 leaves the chunk sizes in the
      * text, without an error, if lines end with bare line feeds or a size is wrong.
      */
-    private static byte[] joined(byte[] chunks, boolean truncated) throws IOException {
+    private static Content joined(byte[] chunks, boolean truncated) throws IOException {
         ByteArrayOutputStream joined = new ByteArrayOutputStream(chunks.length);
         ByteBuffer in = ByteBuffer.wrap(chunks);
         while (in.hasRemaining()) {
-            String size = line(in).replaceFirst(";.*", "").strip();
-            if (!size.matches("[0-9a-fA-F]{1,7}")) {
+            String line = line(in);
+            Matcher size = CHUNK_SIZE.matcher(line);
+            if (!size.matches()) {
                 if (joined.size() == 0) {
-                    return chunks;
+                    return new Content(chunks, false);
                 }
-                throw new IOException("a malformed chunk (size '" + size + "')");
+                throw new IOException("a malformed chunk (size '" + line + "')");
             }
-            int length = Integer.parseInt(size, 16);
+            int length = Integer.parseInt(size.group(1), 16);
             if (length == 0) {
-                break;
+                // Without a line end, the zeros may be the start of a padded size.
+                return new Content(joined.toByteArray(), chunks[in.position() - 1] == '0');
             }
             if (length > in.remaining() && !truncated) {
                 throw new EOFException("truncated body (" + in.remaining() + " bytes of a chunk of " + length + ")");
             }
             length = Math.min(length, in.remaining());
             joined.write(chunks, in.position(), length);
-            line(in.position(in.position() + length));
+            if (!line(in.position(in.position() + length)).isEmpty()) {
+                throw new IOException("a malformed chunk (no line end after its " + length + " bytes)");
+            }
         }
-        return joined.toByteArray();
+        return new Content(joined.toByteArray(), true);
     }
 
     /** Consumes a line and returns it without trailing whitespace. */

@@ -147,9 +147,15 @@ final class WarcDocuments extends DocumentReader {
     private Optional<InputDocument> answer(WarcRecords.Entry record, HttpResponse answer) throws IOException {
         boolean page = answer.status() == 200 || answer.status() == 203;
         String type = answer.field("Content-Type");
-        return page && mayBeText(type)
-                ? document(address(record), answer.content(options, record.isTruncated()), type)
-                : Optional.empty();
+        if (!page || !mayBeText(type)) {
+            return Optional.empty();
+        }
+        HttpResponse.Content content = answer.content(options, record.isTruncated());
+        Optional<InputDocument> document = document(address(record), content.bytes(), type);
+        if (content.brokeOff() && !record.isTruncated() && document.orElse(null) instanceof InputDocument.Text) {
+            notices.add("a page whose download broke off; the part that arrived was read", address(record));
+        }
+        return document;
     }
 
     /** Returns whether a media type is textual or unspecified. */

@@ -126,6 +126,40 @@ class WarcDocumentsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Transfer-Encoding: chunked                     | 4␊The ␊c␊talks go on.␊0␊␊                     | false
+        Transfer-Encoding: chunked                     | 00000004␊The ␊0000000C␊talks go on.␊00000000␊ | false
+        Transfer-Encoding: chunked                     | 0000000000000010 ;a=b␊The talks go on.␊0␊A: b␊ | false
+        Transfer-Encoding: chunked␊Content-Length: 99  | The talks go on.                              | false
+        Transfer-Encoding: chunked                     | 10␊The talks go on.␊                          | true
+        Transfer-Encoding: chunked                     | 00000010␊The talks go on.␊0000                | true
+        Content-Length: 16                             | The talks go on.                              | false
+        Content-Length: 9␊Content-Encoding: gzip       | The talks go on.                              | false
+        Content-Length: unknown                        | The talks go on.                              | false
+        Content-Length: 17                             | The talks go on.                              | true
+        Content-Length: 99␊Content-Length: 99          | The talks go on.                              | true
+        """)
+    void theFramingOfABodyShowsWhetherItsDownloadBrokeOff(String fields, String body, boolean brokeOff)
+            throws IOException {
+        byte[] page = response(
+                "u", "Content-Type: text/plain\r\n" + fields.replace("␊", "\r\n"), bytes(body.replace("␊", "\r\n")));
+        try (WarcDocuments documents = open(new ByteArrayInputStream(page))) {
+            assertThat(texts(documents)).containsExactly("u: " + TALKS);
+            assertThat(documents.notices.lines())
+                    .isEqualTo(
+                            brokeOff
+                                    ? List.of("u: a page whose download broke off; the part that arrived was read")
+                                    : List.of());
+        }
+    }
+
+    @Test
+    void aChunkThatIsLongerThanItsSizeFails() throws IOException {
+        assertThat(read(response("u", "Transfer-Encoding: chunked", bytes("9\r\n" + TALKS + "\r\n0\r\n\r\n"))))
+                .containsExactly("u failed: a malformed chunk (no line end after its 9 bytes)");
+    }
+
     /** Else a crawl of first segments would fill the memory. */
     @Test
     void pagesThatWaitForTheirLastSegmentHoldNoMoreThanARecordMay() throws IOException {
