@@ -7,15 +7,27 @@ import java.util.regex.Pattern;
  *
  * <pre>
  * =1+1   =>   '=1+1          -1.5   =>   -1.5
+ * -1+1   =>   '-1+1          -3.5%  =>   -3.5%
  * '=1+1  =>   ''=1+1         'Tis   =>   'Tis
  * </pre>
  */
 public final class FormulaEscape {
     private static final String SIGNS = "=+-@＝＋－＠";
 
-    /** Matches what starts with a sign, but is not evaluated: the sign alone, an id from standard input, or a number. */
-    private static final Pattern HARMLESS =
-            Pattern.compile(".|-:[0-9]++|[-+](?:[0-9]++(?:[.,][0-9]++)?+|[.,][0-9]++)(?:[eE][-+]?+[0-9]++)?+");
+    private static final String SPACE = "[ \u00A0\u2009\u202F]";
+
+    /** A separator and a group of digits, as in 1,234 or 1 234 or 1'234, or the first group of India's 1,23,456. */
+    private static final String GROUP = "(?:[.,'’]|" + SPACE + ")\\d{3}(?!\\d)|,\\d\\d(?=,)";
+
+    private static final String NUMBER =
+            "(?:\\d++(?:" + GROUP + "){0,9}+(?:[.,]\\d++)?+|[.,]\\d++)(?:[eE][-+]?+\\d++)?+";
+
+    /** A number with at most one currency symbol or percent sign. It can name no cell and no function. */
+    private static final String AMOUNT =
+            "\\p{Sc}" + SPACE + "?" + NUMBER + "|" + NUMBER + "(?:" + SPACE + "?[%‰\\p{Sc}])?";
+
+    /** Matches what starts with a sign, but is not evaluated: the sign alone, an id from standard input, or an amount. */
+    private static final Pattern HARMLESS = Pattern.compile(".|-:\\d++|[-+](?:" + AMOUNT + ")");
 
     private FormulaEscape() {}
 
@@ -24,7 +36,7 @@ public final class FormulaEscape {
         return isFormula(value) || isEscaped(value) ? "'" + value : value;
     }
 
-    /** Returns the value of a cell. */
+    /** Returns the value of a cell. An apostrophe before any sign is removed, even if the cell did not need it. */
     public static String unescape(String cell) {
         return isEscaped(cell) ? cell.substring(1) : cell;
     }
