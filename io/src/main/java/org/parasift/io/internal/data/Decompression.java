@@ -22,6 +22,7 @@ import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.brotli.dec.BrotliInputStream;
 import org.jspecify.annotations.Nullable;
+import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
 /**
@@ -35,8 +36,9 @@ public final class Decompression {
     /** The ratio is not checked up to this decompressed size. */
     private static final long HARMLESS = 16L << 20;
 
-    /** The memory limit for xz in kB; {@code xz -9} needs 65 MB. */
-    private static final int XZ_MEMORY = 100 << 10;
+    /** The memory limit for xz in kB: half the heap, but always enough for {@code xz -9}, which needs 65 MB. */
+    private static final int XZ_MEMORY =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 2 / 1024, 100 << 10, Integer.MAX_VALUE);
 
     private static final int HEAD = 6;
 
@@ -212,6 +214,13 @@ public final class Decompression {
             if (Zstandard.isWindowTooLarge(trouble)) {
                 return new IOException(
                         "unsupported zstd window over 128 MB (decompress the file with zstd -d --long=31)", trouble);
+            }
+            if (trouble instanceof MemoryLimitException xz) {
+                return new IOException(
+                        "an xz dictionary of " + xz.getMemoryNeeded() / 1024 + " MB, more than half the heap"
+                                + " (decompress the file with xz -d, or increase the heap size, as in"
+                                + " PARASIFT_JAVA_OPTS=-Xmx8g)",
+                        trouble);
             }
             boolean truncated = trouble instanceof EOFException || Zstandard.isTruncation(trouble);
             String what = truncated ? "truncated" : "damaged";

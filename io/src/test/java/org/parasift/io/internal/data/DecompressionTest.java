@@ -2,6 +2,7 @@ package org.parasift.io.internal.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.parasift.testing.ZstdAssumption.assumeZstd;
 
 import java.io.ByteArrayInputStream;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
@@ -211,6 +214,29 @@ class DecompressionTest {
         packed[5] = (byte) ((28 - 10) << 3);
         assertThatThrownBy(() -> read(packed, "x"))
                 .hasMessage("unsupported zstd window over 128 MB (decompress the file with zstd -d --long=31)");
+    }
+
+    @Test
+    void anXzDictionaryMayFillHalfTheHeap() throws IOException {
+        assumeTrue(Runtime.getRuntime().maxMemory() > 512 << 20);
+        assertThat(read(xzWithDictionary(27), "x")).isEqualTo(PAGE);
+    }
+
+    @Test
+    void aLargerXzDictionaryIsRefusedWithItsSize() {
+        assumeTrue(Runtime.getRuntime().maxMemory() <= 2L << 30);
+        assertThatThrownBy(() -> read(xzWithDictionary(30), "x"))
+                .hasMessageStartingWith("an xz dictionary of 1024 MB, more than half the heap");
+    }
+
+    /** Declares a dictionary in the block header, which spares the encoder's memory. */
+    private static byte[] xzWithDictionary(int log2) throws IOException {
+        byte[] packed = xz(PAGE);
+        packed[16] = (byte) ((log2 - 12) * 2);
+        CRC32 sum = new CRC32();
+        sum.update(packed, 12, 8);
+        ByteBuffer.wrap(packed).order(ByteOrder.LITTLE_ENDIAN).putInt(20, (int) sum.getValue());
+        return packed;
     }
 
     @Test
