@@ -1,10 +1,11 @@
-"""Regenerates the files in this folder. Requires duckdb, numpy, pyarrow and openpyxl."""
+"""Regenerates the files in this folder. Requires duckdb, numpy, pandas, pyarrow and openpyxl."""
 import datetime
 import decimal
 
 import duckdb
 import numpy as np
 import openpyxl
+import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
@@ -37,6 +38,19 @@ pq.write_table(pa.table({
     "fee": pa.array([0, 1], pa.decimal128(12, 8)),
 }), "numbers.parquet", store_schema=False)
 duckdb.sql("copy (select 'Talks' as text, interval '14 months 2 days 3.5 seconds' as age) to 'interval.parquet'")
+
+ages = pd.to_timedelta(["26h 3min 0.5s", "-90min", None])
+durations = pa.Table.from_pandas(pd.DataFrame({
+    "text": ["Talks"] * 3, "meta": [{"a": 1, "b": [2]}] * 3, "age": ages.as_unit("ns"), "seconds": ages.as_unit("s"),
+})).append_column("laps", pa.array([[1500], [], None], pa.list_(pa.duration("ms"))))
+pq.write_table(durations.append_column("n", [[1, 2, 3]]), "durations.parquet", write_statistics=False)
+
+# parquet-java compresses as a stream, which declares a window: 32 MB at level 20. This page gets the same frame header.
+pq.write_table(pa.table({"text": ["Talks. " * 100_000]}), "zstd-window.parquet", compression="zstd",
+               use_dictionary=False, write_statistics=False, store_schema=False)
+with open("zstd-window.parquet", "r+b") as file:
+    file.seek(file.read().index(bytes.fromhex("28b52ffd80")) + 5)
+    file.write(bytes([(25 - 10) << 3]))
 
 scores = [{"sport": 1.0, "business": 0.0}, {"sport": 0.0, "business": 1.0}, {"sport": 0.0, "business": 0.0}, None]
 for name, kind in ("struct", None), ("map", pa.map_(pa.string(), pa.float32())):

@@ -70,6 +70,23 @@ class ArticleIOTest {
                 .isEqualTo("text,age\nTalks,P14M2DT3.5S\n");
     }
 
+    @Test
+    void arrowDurationsKeepTheirUnit() throws IOException {
+        assertThat(clean(Files.readAllBytes(TABLES.resolve("durations.parquet")), OutputFormat.CSV)
+                        .lines())
+                .satisfiesExactly(
+                        header -> assertThat(header).endsWith(",age,seconds,laps,n"),
+                        row -> assertThat(row).endsWith(",PT26H3M0.5S,PT26H3M,\"[\"\"PT1.5S\"\"]\",1"),
+                        row -> assertThat(row).endsWith(",'-PT1H30M,'-PT1H30M,[],2"),
+                        row -> assertThat(row).endsWith(",,,,3"));
+    }
+
+    @Test
+    void aParquetPageMayDeclareALargeZstdWindow() throws IOException {
+        assertThat(clean(Files.readAllBytes(TABLES.resolve("zstd-window.parquet")), OutputFormat.CSV))
+                .contains("Talks. ".repeat(99_999));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"§", "¦", "þ", "†", "…"})
     void aDeclaredSeparatorBeyondAsciiIsKept(String separator) throws IOException {

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.example.data.simple.NanoTime;
@@ -32,23 +34,29 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 
-/** A node of a Parquet schema. Converts its values to JSON, with dates and times in ISO 8601. */
-record ParquetField(SchemaElement element, List<ParquetField> children) {
+/**
+ * A node of a Parquet schema. Converts its values to JSON, with dates, times and durations in ISO 8601.
+ *
+ * @param durationUnit the unit of its integers, if they are durations
+ */
+record ParquetField(SchemaElement element, List<ParquetField> children, Optional<ChronoUnit> durationUnit) {
+    static final int MAX_DEPTH = 100;
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int MAX_DEPTH = 100;
     private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
 
     /** Builds the tree from the footer's depth-first list. */
-    static ParquetField read(Iterator<SchemaElement> elements, int depth) throws IOException {
+    static ParquetField read(Iterator<SchemaElement> elements, Map<SchemaElement, ChronoUnit> durations, int depth)
+            throws IOException {
         if (depth > MAX_DEPTH) {
             throw new IOException("a deeply nested schema (expected at most " + MAX_DEPTH + " levels)");
         }
         SchemaElement element = elements.next();
         List<ParquetField> children = new ArrayList<>();
         for (int i = 0; i < element.getNum_children(); i++) {
-            children.add(read(elements, depth + 1));
+            children.add(read(elements, durations, depth + 1));
         }
-        return new ParquetField(element, children);
+        return new ParquetField(element, children, Optional.ofNullable(durations.get(element)));
     }
 
     Type type() {
@@ -150,22 +158,33 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
             return JSON.textNode(logical.getTIMESTAMP().isIsAdjustedToUTC() ? time : time.replace("Z", ""));
         }
         if (logical.isSetTIME()) {
-            return JSON.textNode(LocalTime.MIDNIGHT
-                    .plus(value, unit(logical.getTIME().getUnit()))
-                    .toString());
+            return time(Duration.of(value, unit(logical.getTIME().getUnit())));
         }
         ChronoUnit unit = annotation().endsWith("MILLIS") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
         return switch (annotation()) {
             case "DATE" -> JSON.textNode(LocalDate.ofEpochDay(value).toString());
             case "TIMESTAMP_MILLIS", "TIMESTAMP_MICROS" ->
                 JSON.textNode(Instant.EPOCH.plus(value, unit).toString());
-            case "TIME_MILLIS", "TIME_MICROS" ->
-                JSON.textNode(LocalTime.MIN.plus(value, unit).toString());
+            case "TIME_MILLIS", "TIME_MICROS" -> time(Duration.of(value, unit));
             case "DECIMAL" -> DecimalNode.valueOf(BigDecimal.valueOf(value, element.getScale()));
             case "UINT_32" -> JSON.numberNode(value & 0xFFFFFFFFL);
             case "UINT_64" -> JSON.numberNode(new BigInteger(Long.toUnsignedString(value)));
-            default -> JSON.numberNode(value);
+            default ->
+                durationUnit.isPresent() ? duration(Duration.of(value, durationUnit.get())) : JSON.numberNode(value);
         };
+    }
+
+    /** fastparquet stores durations as times, so a time may lie outside the day. */
+    private static JsonNode time(Duration sinceMidnight) {
+        return sinceMidnight.isNegative() || sinceMidnight.toDays() > 0
+                ? duration(sinceMidnight)
+                : JSON.textNode(LocalTime.MIDNIGHT.plus(sinceMidnight).toString());
+    }
+
+    /** Writes one sign, as in -PT1H30M. Java's own form has a sign in each part. */
+    private static JsonNode duration(Duration duration) {
+        return JSON.textNode(
+                (duration.isNegative() ? "-" : "") + duration.toString().replace("-", ""));
     }
 
     private static ChronoUnit unit(TimeUnit unit) {

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.zip.CRC32;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class ParquetPages implements PageReader {
     /** The memory that a decoded dictionary needs per entry, in addition to its page. */
     private static final long ENTRY_BYTES = 64;
+
+    private static final int ZSTD_MAGIC = 0x28B52FFD;
+    private static final int ZSTD_SINGLE_SEGMENT = 0x20;
+    private static final byte ZSTD_WINDOW_OF_8_MB = (23 - 10) << 3;
 
     private final FileChannel file;
     private final ColumnMetaData column;
@@ -152,7 +157,7 @@ final class ParquetPages implements PageReader {
                     case GZIP -> new GZIPInputStream(in).readNBytes(out, 0, out.length);
                     case BROTLI -> new BrotliInputStream(in).readNBytes(out, 0, out.length);
                     case SNAPPY -> new SnappyJavaDecompressor().decompress(body, from, length, out, 0, out.length);
-                    case ZSTD -> new ZstdJavaDecompressor().decompress(body, from, length, out, 0, out.length);
+                    case ZSTD -> decompressZstd(body, from, out);
                     case LZ4_RAW -> new Lz4JavaDecompressor().decompress(body, from, length, out, 0, out.length);
                     default ->
                         throw new IOException("Parquet compressed with " + column.getCodec()
@@ -162,6 +167,18 @@ final class ParquetPages implements PageReader {
             throw new IOException("a damaged Parquet page (wrong size)");
         }
         return BytesInput.from(out);
+    }
+
+    /**
+     * aircompressor refuses a window of over 8 MB, which levels from 20 declare. It decodes into the whole page and needs no
+     * window, so the declaration is lowered (RFC 8878, section 3.1.1.1). zstd-jni would need its native library.
+     */
+    private static int decompressZstd(byte[] body, int from, byte[] out) {
+        ByteBuffer frame = ByteBuffer.wrap(body).slice(from, body.length - from);
+        if (frame.limit() > 5 && frame.getInt(0) == ZSTD_MAGIC && (frame.get(4) & ZSTD_SINGLE_SEGMENT) == 0) {
+            frame.put(5, ZSTD_WINDOW_OF_8_MB);
+        }
+        return new ZstdJavaDecompressor().decompress(body, from, frame.limit(), out, 0, out.length);
     }
 
     private static Encoding encoding(org.apache.parquet.format.Encoding stored) {

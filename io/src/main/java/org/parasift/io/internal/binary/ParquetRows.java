@@ -67,7 +67,7 @@ public final class ParquetRows implements RowSource {
         limits.check(FOOTER_EXPANSION * length, 0);
         FileMetaData footer = Util.readFileMetaData(
                 new BufferedInputStream(Channels.newInputStream(file.position(file.size() - TAIL - length))));
-        root = ParquetField.read(footer.getSchemaIterator(), 0);
+        root = ParquetField.read(footer.getSchemaIterator(), ArrowDurations.in(footer), 0);
         schema = new MessageType(
                 "row", root.children().stream().map(ParquetField::type).toList());
         groups = footer.getRow_groupsIterator();
