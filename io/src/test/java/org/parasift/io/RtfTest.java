@@ -53,9 +53,9 @@ class RtfTest {
                 rtf("{\\header " + line + "}{\\*\\bkmkstart Body}Body\\par" + line + "\\par{\\*\\do\\dpline}\\par");
         assertThat(WordFile.read(bytes(file), 10_000, 200, warnings::add))
                 .containsExactly(
-                        new WordParagraph("Body", List.of("Body"), false),
-                        new WordParagraph("", List.of(), true),
-                        new WordParagraph("", List.of(), true));
+                        new WordParagraph("Body", List.of("Body"), false, List.of()),
+                        new WordParagraph("", List.of(), true, List.of()),
+                        new WordParagraph("", List.of(), true, List.of()));
     }
 
     @Test
@@ -73,16 +73,13 @@ class RtfTest {
 
     @Test
     void aNoteBetweenNumbersKeepsThemApart() throws IOException {
-        assertThat(read(rtf("In 2031{\\footnote Note}300 left"))).containsExactly("In 2031 300 left\n");
+        assertThat(read(rtf("In 2031{\\footnote Note}300 left"))).containsExactly("In 2031 300 left\n\nNote\n");
     }
 
     @Test
     void whatIsNotReadIsReported() throws IOException {
-        assertThat(read(rtf("60{\\super\\chftn}{\\footnote Note} {\\f2\\'82}"))).containsExactly("60 \uFFFD\n");
-        assertThat(warnings)
-                .containsExactly(
-                        "in: bytes that are invalid in their code page were replaced with U+FFFD",
-                        "in: footnotes and endnotes were not read");
+        assertThat(read(rtf("60 {\\f2\\'82}"))).containsExactly("60 \uFFFD\n");
+        assertThat(warnings).containsExactly("in: bytes that are invalid in their code page were replaced with U+FFFD");
     }
 
     @Test

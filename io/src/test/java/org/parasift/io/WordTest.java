@@ -161,10 +161,46 @@ class WordTest {
     }
 
     @Test
-    void unreadNotesAreReported() throws IOException {
+    void aNoteFollowsItsParagraphOnce() throws IOException {
+        String body = "<p><t>One</t><footnoteReference id='2'/><t>.</t><endnoteReference id='2'/></p>"
+                + "<p><t>Two.</t><footnoteReference id='2'/></p><p><footnoteReference id='3'/></p>";
+        assertThat(read(withNotes(body))).containsExactly("One.//Foot.//More.//End.//Two.//Third./");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void theNotesOfDeletedAndHiddenTextAreLeftOut() throws IOException {
+        String body = "<p><t>One.</t><del><r><footnoteReference id='2'/></r></del>"
+                + "<r><rPr><vanish/></rPr><endnoteReference id='2'/></r></p>";
+        assertThat(read(withNotes(body))).containsExactly("One./");
+    }
+
+    @Test
+    void notesInAnExportFollowTheBodyOfTheirArticle() throws IOException {
+        String article = HEADER + section("Body", "One.") + paragraphs("Two.", "End of Document");
+        String first = article.replace("resume</t>", "resume</t><footnoteReference id='2'/>");
+        String second = article.replace("One.</t>", "One.</t><endnoteReference id='2'/>");
+        String row = "|Talks resume|The Courier|2031-03-04|One.//Two./";
+        assertThat(read(withNotes(COVER + first + second + article)))
+                .containsExactly("in:1" + row + "/Foot.//More./", "in:2" + row + "/End./", "in:3" + row);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void notesCountTowardTheLimit() throws IOException {
+        String note = "<footnote>" + paragraphs("a".repeat(4_000)) + "</footnote>";
+        assertFails(
+                TableFiles.zip(Map.of(
+                        "word/document.xml", "<body>" + paragraphs("a".repeat(4_000)) + "</body>",
+                        "word/footnotes.xml", "<footnotes>" + note + note + "</footnotes>")),
+                "--largest-record");
+    }
+
+    @Test
+    void aMissingNoteIsReported() throws IOException {
         assertThat(read(word("<p><t>One.</t><footnoteReference/><footnoteReference/></p>")))
                 .containsExactly("One./");
-        assertThat(warnings).containsExactly("in: footnotes and endnotes were not read");
+        assertThat(warnings).containsExactly("in: a footnote or endnote is missing from the file");
     }
 
     @Test
@@ -208,6 +244,17 @@ class WordTest {
 
     private static byte[] word(String body) throws IOException {
         return TableFiles.zip(Map.of("word/document.xml", "<document><body>" + body + "</body></document>"));
+    }
+
+    private static byte[] withNotes(String body) throws IOException {
+        return TableFiles.zip(Map.of(
+                "word/document.xml", "<body>" + body + "</body>",
+                "word/_rels/document.xml.rels", "<a><Relationship Type='b/endnotes' Target='last.xml'/></a>",
+                "word/footnotes.xml",
+                        "<footnotes><footnote id='0'><p><separator/></p></footnote><footnote id='2'>"
+                                + paragraphs(" Foot.", "More.") + "</footnote><footnote id='3'>" + paragraphs("Third.")
+                                + "</footnote></footnotes>",
+                "word/last.xml", "<endnotes><endnote id='2'>" + paragraphs("End.") + "</endnote></endnotes>"));
     }
 
     private List<String> read(byte[] file) throws IOException {

@@ -17,6 +17,7 @@ final class OfficePackage implements Closeable {
     private final String kind;
     private final RowSource.Limits limits;
     private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
+    private final Map<String, Map<String, String>> relations = new HashMap<>();
 
     /** Opens a file and takes over the channel. Messages call it a {@code kind}, such as "workbook". */
     OfficePackage(FileChannel file, String kind, RowSource.Limits limits) throws IOException {
@@ -58,7 +59,10 @@ final class OfficePackage implements Closeable {
 
     /** Returns the name of the part of this type that a part refers to, or {@code fallback} if there is none. */
     String related(String source, String type, String fallback) throws IOException, XMLStreamException {
-        return has(relationsOf(source)) ? relations(source).getOrDefault(type, fallback) : fallback;
+        if (has(relationsOf(source))) {
+            relations.put(source, relations(source));
+        }
+        return relations.getOrDefault(source, Map.of()).getOrDefault(type, fallback);
     }
 
     /** Returns the parts that a part refers to, both by the last word of their type and by {@code #id}. */

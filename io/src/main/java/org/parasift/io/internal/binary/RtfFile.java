@@ -36,7 +36,7 @@ final class RtfFile extends RtfListenerAdaptor {
     private static final int MAX_CAPTURED_LENGTH = 256;
 
     private final RtfSource source;
-    private final WordText text;
+    private final WordText body;
     private final long largestRecord;
     private final Consumer<String> warnings;
     private final RtfFonts fonts = new RtfFonts();
@@ -47,6 +47,9 @@ final class RtfFile extends RtfListenerAdaptor {
 
     /** The start of the current bookmark name, field instruction or shape property. */
     private final StringBuilder captured = new StringBuilder();
+
+    /** The body, or the note that is being read. */
+    private WordText text;
 
     private RtfGroup group = new RtfGroup();
     private boolean atGroupStart;
@@ -62,7 +65,8 @@ final class RtfFile extends RtfListenerAdaptor {
 
     private RtfFile(InputStream in, long largestRecord, Consumer<String> warnings) {
         this.source = new RtfSource(in, largestRecord, this::ignoresText, this::skipAttachment);
-        this.text = new WordText(largestRecord, warnings);
+        this.body = new WordText(largestRecord, warnings);
+        this.text = body;
         this.largestRecord = largestRecord;
         this.warnings = warnings;
     }
@@ -75,7 +79,7 @@ final class RtfFile extends RtfListenerAdaptor {
     private List<WordParagraph> parse() throws IOException {
         try {
             new RawRtfParser().parse(source, this);
-            return text.finish();
+            return body.finish();
         } catch (EOFException e) {
             throw new IOException("a truncated " + KIND + " (it ends in line " + source.line() + ")", e);
         } catch (RuntimeException e) {
@@ -196,10 +200,7 @@ final class RtfFile extends RtfListenerAdaptor {
             case ud -> group.destination = enclosingDestination();
             case shptxt, dptxbxtext -> beginTextBox();
             case objclass -> capture(Destination.OBJECT_CLASS);
-            case footnote -> {
-                text.skipNote();
-                group.destination = Destination.IGNORED;
-            }
+            case footnote -> beginNote();
             default -> enterEquationOrIgnore(command);
         }
     }
@@ -228,6 +229,16 @@ final class RtfFile extends RtfListenerAdaptor {
             group.textBox = true;
             group.destination = Destination.BODY;
             text.beginTextBox();
+        }
+    }
+
+    /** Begins a footnote or an endnote. A note inside another one, which Word does not allow, is a part of it. */
+    private void beginNote() {
+        if (!group.isVisible()) {
+            group.destination = Destination.IGNORED;
+        } else if (text == body) {
+            group.beginNote();
+            text = body.beginNote();
         }
     }
 
@@ -362,6 +373,10 @@ final class RtfFile extends RtfListenerAdaptor {
         }
         if (ended.equationPart.isPresent()) {
             text.endEquationPart(ended.equationPart.get());
+        }
+        if (ended.note) {
+            body.addNote(body.endNote(text));
+            text = body;
         }
         if (ended.textBox) {
             text.endTextBox();

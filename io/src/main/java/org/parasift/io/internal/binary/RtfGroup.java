@@ -39,6 +39,7 @@ final class RtfGroup {
     // What this very group began, and has to end. These are not inherited.
     boolean field;
     boolean textBox;
+    boolean note;
     boolean attachment;
     Optional<EquationPart> equationPart = Optional.empty();
 
@@ -76,6 +77,15 @@ final class RtfGroup {
             case plain -> resetCharacters();
             default -> {}
         }
+    }
+
+    /** Begins a note, which does not have the format of its mark. */
+    void beginNote() {
+        note = true;
+        dropCap = false;
+        struck = false;
+        script = Position.BASELINE;
+        offset = 0;
     }
 
     boolean isVisible() {

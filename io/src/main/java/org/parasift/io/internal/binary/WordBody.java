@@ -8,13 +8,14 @@ import java.util.Optional;
 import javax.xml.stream.XMLStreamException;
 import org.parasift.io.internal.binary.RunProperties.Property;
 
-/** Reads the visible runs in the main part of a Word file (ECMA-376, 17.3). */
+/** Reads the visible runs in the main part of a Word file, or in one of its notes (ECMA-376, 17.3). */
 final class WordBody {
     private static final int MAX_INSTRUCTION_LENGTH = 256;
     private static final char ASCII_END = 0x80;
 
     private final OfficePart part;
     private final WordStyles styles;
+    private final WordNotes notes;
     private final WordText text;
 
     /** The paragraphs around the current one, innermost first. A text box has paragraphs inside a paragraph. */
@@ -45,14 +46,16 @@ final class WordBody {
         }
     }
 
-    WordBody(OfficePart part, WordStyles styles, WordText text) {
+    WordBody(OfficePart part, WordStyles styles, WordNotes notes, WordText text) {
         this.part = part;
         this.styles = styles;
+        this.notes = notes;
         this.text = text;
     }
 
-    void read() throws IOException, XMLStreamException {
-        for (String name = part.nextTag(); !name.isEmpty(); name = part.nextTag()) {
+    /** Reads up to the end tag of {@code parent}, which is empty for the whole part. */
+    void read(String parent) throws IOException, XMLStreamException {
+        for (String name = part.nextTag(); !name.isEmpty() && !name.equals(parent); name = part.nextTag()) {
             if (part.isAtStartTag()) {
                 begin(name);
             } else {
@@ -78,7 +81,6 @@ final class WordBody {
             case "oMath" -> openEquations++;
             case "altChunk" -> text.skipEmbeddedDocument();
             case "OLEObject" -> text.skipObject(part.attribute("ProgID"));
-            case "footnoteReference", "endnoteReference" -> text.skipNote();
             // tracked changes, phonetic readings, the copy of a drawing for older programs, and formatting of no run
             case "del", "moveFrom", "rt", "Fallback", "ctrlPr", "sdtPr", "sdtEndPr" -> part.skipElement();
             default -> {
@@ -155,6 +157,8 @@ final class WordBody {
                 int code = Integer.parseInt(part.attribute("char"), 16);
                 text.appendSymbol(code, part.attribute("font"), paragraph.format());
             }
+            case "footnoteReference", "endnoteReference" ->
+                notes.take(name, part.attribute("id")).ifPresentOrElse(text::addNote, text::skipMissingNote);
             case "fldSimple" -> addInstruction(part.attribute("instr"));
             case "instrText" -> addInstruction(part.literalText());
             case "fldChar" -> {

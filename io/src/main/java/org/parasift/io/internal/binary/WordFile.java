@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * Reads the paragraphs of a Word or RTF file, including those in tables and text boxes. Tracked changes count as
- * accepted. Hidden text, page headers, notes and comments are not read.
+ * Reads the paragraphs of a Word or RTF file, including those in tables, text boxes and notes. Tracked changes count as
+ * accepted. Hidden text, page headers and comments are not read.
  */
 public final class WordFile {
     private static final String KIND = "Word file";
@@ -61,8 +61,9 @@ public final class WordFile {
             throw new IOException("a ZIP archive (expected a Word file; extract it with unzip and pass the folder)");
         }
         WordStyles styles = WordStyles.read(zip, main);
+        WordNotes notes = WordNotes.read(zip, main, styles, text);
         try (OfficePart part = zip.open(main)) {
-            new WordBody(part, styles, text).read();
+            new WordBody(part, styles, notes, text).read("");
             part.finish();
             return text.finish();
         }

@@ -34,6 +34,7 @@ final class WordText {
     private final Deque<Long> equationStarts = new ArrayDeque<>();
 
     private final List<String> bookmarks = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private StringBuilder paragraph = new StringBuilder();
     private RunFormat format = RunFormat.PLAIN;
     private boolean ruled;
@@ -123,8 +124,28 @@ final class WordText {
         warnings.accept("an embedded document was not read; to include it, save the file in Word");
     }
 
-    void skipNote() {
-        warnings.accept("footnotes and endnotes were not read");
+    /** Returns a collector for a footnote or endnote, which shares the limit. Pass it to {@link #endNote}. */
+    WordText beginNote() {
+        WordText note = new WordText(largestRecord, warnings);
+        note.size = size;
+        return note;
+    }
+
+    /** Returns the paragraphs of a note. */
+    List<String> endNote(WordText note) throws IOException {
+        List<String> texts = WordParagraph.texts(note.finish()).toList();
+        size = note.size;
+        return texts;
+    }
+
+    /** Refers to a note from the current paragraph. Like list numbers, the marks of notes are not part of the text. */
+    void addNote(List<String> note) {
+        notes.addAll(note);
+        afterNote = true;
+    }
+
+    void skipMissingNote() {
+        warnings.accept("a footnote or endnote is missing from the file");
         afterNote = true;
     }
 
@@ -141,7 +162,12 @@ final class WordText {
     void endParagraph() throws IOException {
         reserve(OVERHEAD_BYTES);
         endRun(' ');
-        paragraphs.add(new WordParagraph(ParagraphSplitter.trim(paragraph.toString()), bookmarks, ruled));
+        String text = ParagraphSplitter.trim(paragraph.toString());
+        if (text.isEmpty() && !notes.isEmpty()) {
+            text = notes.removeFirst();
+        }
+        paragraphs.add(new WordParagraph(text, bookmarks, ruled, notes));
+        notes.clear();
         paragraph.setLength(0);
         bookmarks.clear();
         ruled = false;
@@ -149,7 +175,7 @@ final class WordText {
 
     /** Ends the paragraph if it has text, where nothing can continue it. */
     void endOpenParagraph() throws IOException {
-        if (!paragraph.isEmpty() || !run.isEmpty()) {
+        if (!paragraph.isEmpty() || !run.isEmpty() || !notes.isEmpty()) {
             endParagraph();
         }
     }

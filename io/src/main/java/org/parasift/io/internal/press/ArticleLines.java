@@ -26,12 +26,16 @@ record ArticleLines(List<ExportLine> lines, List<ExportLine> headline, ArticlePa
     }
 
     /**
-     * Returns the article with only its body as its text.
+     * Returns the article with only its body and its notes as its text.
      *
+     * @param notes the paragraphs of its footnotes and endnotes
      * @param rulesSeeFields whether keep and drop phrases apply to the other lines and to labels
      */
-    PressArticle body(boolean rulesSeeFields) {
-        return parts.citation().withText(parts.text()).with(omitted(rulesSeeFields));
+    PressArticle body(List<String> notes, boolean rulesSeeFields) {
+        StringBuilder text = new StringBuilder(parts.text());
+        notes.forEach(
+                note -> text.append(text.isEmpty() ? "" : "\n").append(note).append('\n'));
+        return parts.citation().withText(text.toString()).with(omitted(rulesSeeFields));
     }
 
     /** Returns the article with all lines of a text file as its text. Phrase rules need only a headline of several lines. */

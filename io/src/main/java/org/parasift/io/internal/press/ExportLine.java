@@ -29,10 +29,12 @@ record ExportLine(String text, String label, Paragraph range, String space, bool
      * @param ruled whether a line is drawn in its paragraph
      * @param underlined whether a line is drawn in an empty paragraph below it
      * @param continued whether it follows a line break within its paragraph
+     * @param notes the footnotes and endnotes of its paragraph, if it is the first line; no layout reads them
      */
-    record Formatting(List<String> bookmarks, boolean ruled, boolean underlined, boolean continued) {
-        static final Formatting NONE = new Formatting(List.of(), false, false, false);
-        static final Formatting CONTINUED = new Formatting(List.of(), false, false, true);
+    record Formatting(
+            List<String> bookmarks, boolean ruled, boolean underlined, boolean continued, List<String> notes) {
+        static final Formatting NONE = new Formatting(List.of(), false, false, false, List.of());
+        static final Formatting CONTINUED = new Formatting(List.of(), false, false, true, List.of());
     }
 
     static List<ExportLine> inText(String text) {
@@ -51,7 +53,8 @@ record ExportLine(String text, String label, Paragraph range, String space, bool
                 boolean underlined = i + 1 < paragraphs.size()
                         && paragraphs.get(i + 1).ruled()
                         && paragraphs.get(i + 1).text().isEmpty();
-                Formatting formatting = new Formatting(List.copyOf(bookmarks), paragraph.ruled(), underlined, false);
+                Formatting formatting =
+                        new Formatting(List.copyOf(bookmarks), paragraph.ruled(), underlined, false, paragraph.notes());
                 ExportLine first = own.get(0);
                 lines.add(new ExportLine(first.text, "", first.range, afterGap ? "\n\n" : "\n", afterGap, formatting));
                 lines.addAll(own.subList(1, own.size()));

@@ -62,7 +62,7 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
     }
 
     /**
-     * Returns each article with only its body as its text.
+     * Returns each article with only its body and its notes as its text.
      *
      * @param isWord whether the lines are from a Word or RTF file
      */
@@ -72,7 +72,15 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
                 .toList();
         // Phrase rules work as in version 0.7.0, which split only these files and read the others whole.
         boolean rulesSeeFields = !(isWord && all.stream().anyMatch(ArticleLines::hasOlderNexisUniLayout));
-        return all.stream().map(article -> article.body(rulesSeeFields)).toList();
+        return IntStream.range(0, all.size())
+                .mapToObj(i -> all.get(i).body(notesIn(pieces.get(i)), rulesSeeFields))
+                .toList();
+    }
+
+    private static List<String> notesIn(List<ExportLine> piece) {
+        return piece.stream()
+                .flatMap(line -> line.formatting().notes().stream())
+                .toList();
     }
 
     /** Returns the articles that a layout has read. */

@@ -103,7 +103,7 @@ class HeadlineLossTest {
 
     private static List<PressArticle> inWord(String text) {
         List<WordParagraph> paragraphs = text.lines()
-                .map(line -> new WordParagraph(line, List.of(), false))
+                .map(line -> new WordParagraph(line, List.of(), false, List.of()))
                 .toList();
         return PressExports.inWord(paragraphs, warning -> {});
     }

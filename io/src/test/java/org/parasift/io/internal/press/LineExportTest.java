@@ -182,7 +182,7 @@ class LineExportTest {
     @Test
     void numberedSentencesAreNotAListOfResults() {
         List<WordParagraph> file = Stream.of("Case number: 17", "Documents (1)", "1. The envoy denied the report.")
-                .map(line -> new WordParagraph(line, List.of(), false))
+                .map(line -> new WordParagraph(line, List.of(), false, List.of()))
                 .toList();
         assertThat(PressExports.isResultList(file)).isFalse();
     }
@@ -267,7 +267,10 @@ class LineExportTest {
         List<WordParagraph> paragraphs = decode(export)
                 .lines()
                 .map(line -> new WordParagraph(
-                        line.replace("⚑", "").strip(), line.contains("⚑") ? List.of("toc0") : List.of(), false))
+                        line.replace("⚑", "").strip(),
+                        line.contains("⚑") ? List.of("toc0") : List.of(),
+                        false,
+                        List.of()))
                 .toList();
         return PressExports.inWord(paragraphs, warnings::add).stream()
                 .map(article -> shown(article, article.text()))
