@@ -290,11 +290,11 @@ public final class ClassifyCorpus implements Callable<Integer> {
                 output,
                 skipped,
                 to == To.PARQUET ? "parquet" : "json",
-                Folders.of(files));
+                files);
         SiteLearning learning = learnTemplates
                 ? new SiteLearning(templateFile, result -> LearningSummary.print(result, console))
                 : null;
-        TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), learning, command);
+        TaskReport report = run.run(partSize > 0 ? partSize : Slice.size(files), learning, command);
         console.tell(report.notices, report.replaced);
         report.reasons.forEach(console::complain);
         report.outcomes.messages(read, skipOffTopic).forEach(console::complain);

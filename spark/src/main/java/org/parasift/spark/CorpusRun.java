@@ -48,6 +48,7 @@ final class CorpusRun {
     private final CorpusOutput output;
     private final @Nullable CorpusOutput rejects;
     private final String format;
+    private final List<CorpusFile> files;
     private final Folders folders;
 
     /**
@@ -56,7 +57,7 @@ final class CorpusRun {
      * @param checksTexts whether tasks warn about a text column without texts
      * @param rejects the folder for dropped off-topic articles, or null to leave them in the output
      * @param format {@code parquet} or {@code json}
-     * @param folders the folders of the files
+     * @param files all files of the corpus
      */
     CorpusRun(
             SparkSession spark,
@@ -66,7 +67,7 @@ final class CorpusRun {
             CorpusOutput output,
             @Nullable CorpusOutput rejects,
             String format,
-            Folders folders) {
+            List<CorpusFile> files) {
         this.spark = spark;
         this.context = JavaSparkContext.fromSparkContext(spark.sparkContext());
         this.options = options;
@@ -74,8 +75,10 @@ final class CorpusRun {
         this.output = output;
         this.rejects = rejects;
         this.format = format;
-        this.folders = folders;
-        this.reader = new SliceReader(spark.sparkContext(), options, folders.above(), checksTexts);
+        this.files = files;
+        this.folders = Folders.of(files);
+        List<String> names = files.stream().map(CorpusFile::name).toList();
+        this.reader = new SliceReader(spark.sparkContext(), options, names, folders.above(), checksTexts);
     }
 
     /**
@@ -85,14 +88,13 @@ final class CorpusRun {
      * @param learning learns from the whole corpus before it is classified, or null to use the model as it is
      * @param command the inputs, options and model on one line, which must match to resume
      */
-    TaskReport run(List<CorpusFile> files, long size, @Nullable SiteLearning learning, String command)
-            throws IOException {
+    TaskReport run(long size, @Nullable SiteLearning learning, String command) throws IOException {
         boolean parquet = CorpusFile.areParquet(files, context.hadoopConfiguration());
         boolean lines = !parquet && options.format().orElse(Format.JSONL) == Format.JSONL;
         Map<String, List<Slice>> cuts = lines ? LineCuts.cut(files, size, reader, context) : Map.of();
         List<Slice> slices = Slice.of(files, size, cuts);
         ParquetCorpus tables =
-                parquet && hasSeparateTexts(files) ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
+                parquet && hasSeparateTexts() ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
         String[] plan = plan(command, slices, tables);
         if (rejects != null && !rejects.isComplete(command)) {
             rejects.requireSame(command, rejects.plan().isEmpty() ? command : rejects.plan());
@@ -125,7 +127,7 @@ final class CorpusRun {
     }
 
     /** Spark's own reader would divide the rows of an article between tasks, so Parasift's reads those. */
-    private boolean hasSeparateTexts(List<CorpusFile> files) {
+    private boolean hasSeparateTexts() {
         List<String> first = files.stream()
                 .limit(InputTables.PER_FOLDER)
                 .map(CorpusFile::name)

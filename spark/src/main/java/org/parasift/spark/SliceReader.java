@@ -1,9 +1,12 @@
 package org.parasift.spark;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.read.FileId;
 
 /** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {
@@ -38,22 +42,32 @@ final class SliceReader implements Serializable {
     private final Broadcast<SerializableConfiguration> configuration;
     private final ReadSettings options;
     private final String above;
+
+    /** The ids of the files that share a name, which no task could tell from its own files. */
+    private final Broadcast<SharedIds> ids;
+
     private final boolean checksTexts;
 
     /** The number of attempts per task. */
     private final int attempts;
 
+    @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
+    private record SharedIds(HashMap<String, FileId> byFile) implements Serializable {}
+
     /**
      * Creates a reader with the given options.
      *
+     * @param files the names of all files
      * @param above the common folder of all files; ends with a slash
      * @param checksTexts whether to warn about a text column without texts
      */
-    SliceReader(SparkContext context, ReadSettings options, String above, boolean checksTexts) {
+    SliceReader(SparkContext context, ReadSettings options, List<String> files, String above, boolean checksTexts) {
         this.checksTexts = checksTexts;
         this.above = above;
         this.configuration = JavaSparkContext.fromSparkContext(context)
                 .broadcast(new SerializableConfiguration(context.hadoopConfiguration()));
+        this.ids = JavaSparkContext.fromSparkContext(context)
+                .broadcast(new SharedIds(new HashMap<>(InputDocuments.ids(files, above, options))));
         this.options = options;
         Matcher local = LOCAL.matcher(context.master());
         this.attempts = !local.matches()
@@ -66,7 +80,11 @@ final class SliceReader implements Serializable {
         // Only files of separate texts are split, and a part must not decide otherwise.
         ReadSettings own = slice.isPart() ? options.withArticle("") : options;
         InputDocuments documents = InputDocuments.of(
-                slice.files(), above, own.fromLine(slice.firstLine()), name -> open(name, slice.from(), slice.to()));
+                slice.files(),
+                above,
+                ids.value().byFile(),
+                own.fromLine(slice.firstLine()),
+                name -> open(name, slice.from(), slice.to()));
         documents.selectingColumns(checksTexts ? ColumnSelector.BY_NAME : ColumnSelector.UNCHECKED);
         TaskCompletionListener close = context -> close(documents);
         TaskContext.get().addTaskCompletionListener(close);

@@ -150,7 +150,11 @@ class ClusterTest {
         List<CorpusFile> files =
                 CorpusFile.find(List.of(folder.toString()), context.hadoopConfiguration(), new Notices());
         int before = context.sc().dagScheduler().numTotalJobs();
-        assertThat(LineCuts.cut(files, 8000, new SliceReader(context.sc(), ReadSettings.DEFAULT, "/", true), context))
+        assertThat(LineCuts.cut(
+                        files,
+                        8000,
+                        new SliceReader(context.sc(), ReadSettings.DEFAULT, List.of(), "/", true),
+                        context))
                 .hasSize(6);
         assertThat(context.sc().dagScheduler().numTotalJobs() - before).isEqualTo(2);
     }

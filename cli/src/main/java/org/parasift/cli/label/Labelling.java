@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -65,11 +67,11 @@ public final class Labelling {
     }
 
     private boolean isEditedCopy(Article article) {
-        List<Example> rows = file.rows().get(article.id());
-        return rows != null
-                && !Sketches.of(List.of(rows.get(0).article()))
+        return ArticleIds.selecting(article.id())
+                .flatMap(id -> Stream.ofNullable(file.rows().get(id)))
+                .anyMatch(rows -> !Sketches.of(List.of(rows.get(0).article()))
                         .copies(List.of(article))
-                        .isEmpty();
+                        .isEmpty());
     }
 
     private Article withFreeId(Article article) {

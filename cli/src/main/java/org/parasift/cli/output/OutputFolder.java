@@ -1,5 +1,6 @@
 package org.parasift.cli.output;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,9 @@ import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.read.FileId;
+import org.parasift.io.internal.read.InputFiles;
 
 /** An output folder with one file per record. Each file appears only when it is complete. */
 public final class OutputFolder implements AutoCloseable {
@@ -57,15 +61,62 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
     public String name(InputDocument document) {
-        String where =
-                document instanceof InputDocument.Text text ? text.origin().folder() : "";
+        if (!(document instanceof InputDocument.Text text)) {
+            return name("", document.id());
+        }
+        return hasPathAsId(text) ? nameByPath(text) : name(text.origin().folder(), idInFolder(text));
+    }
+
+    private String name(String where, String id) {
         StringBuilder name = new StringBuilder();
-        String id = document instanceof InputDocument.Text text ? idInFolder(text) : document.id();
         // An id may be a URL, so characters that are invalid in file names are replaced.
         id.codePoints()
                 .limit(LONGEST)
                 .forEach(c -> name.appendCodePoint(isPlain(c) && !(name.isEmpty() && c == '.') ? c : '_'));
         return where + fitting(name.toString(), id) + suffix;
+    }
+
+    /** A user's own id may look like a path too, but only the folders that its file is in become subfolders. */
+    private static boolean hasPathAsId(InputDocument.Text text) {
+        if (!text.id().startsWith(FileId.PATH_START)) {
+            return false;
+        }
+        String file = Path.of(text.origin().file()).toAbsolutePath().normalize().toString();
+        String path = text.id().substring(1).replaceFirst(":\\d+$", "");
+        file = file.replace(File.separatorChar, '/');
+        return file.endsWith(path) || InputFiles.withoutSuffix(file).endsWith(path);
+    }
+
+    /** Names the result of a file that shares its name with another: {@code ./a/4} as {@code a/4.txt}. */
+    private String nameByPath(InputDocument.Text text) {
+        String path = text.id().substring(FileId.PATH_START.length());
+        String id = path.substring(path.lastIndexOf('/') + 1);
+        String where = path.substring(0, path.length() - id.length());
+        Origin origin = text.origin();
+        String file = InputFiles.fileName(origin.file());
+        if (isSameFile(folder.resolve(origin.folder() + file), Path.of(origin.file()))) {
+            // In place, the other file may be this one's earlier result, which must keep its name.
+            boolean keepsSuffix = !id.startsWith(file) || hasSuffixInPlainId(origin);
+            return name(origin.folder(), keepsSuffix ? id : InputFiles.id(file) + id.substring(file.length()));
+        }
+        return name(where, id.equals(file) && id.endsWith(suffix) ? InputFiles.id(file) : id);
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false; // one of them does not exist
+        }
+    }
+
+    /** Returns whether an article is from a Word file or an HTML export. Unlike the latter, a web page has no row. */
+    private static boolean hasSuffixInPlainId(Origin origin) {
+        return switch (origin.format()) {
+            case DOCX -> true;
+            case HTML, MHTML -> !origin.rows().isEmpty();
+            default -> false;
+        };
     }
 
     /** The id of an article from an HTML or Word export starts with its folder, which the file name need not repeat. */

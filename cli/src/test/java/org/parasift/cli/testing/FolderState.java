@@ -17,11 +17,14 @@ public final class FolderState {
 
     private FolderState() {}
 
-    /** Returns all files by relative path, including hidden ones. */
+    /** Returns all files by relative path, including hidden ones, except for the list of results, whose order may vary. */
     public static Map<String, File> of(Path folder) throws IOException {
         Map<String, File> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(folder)) {
             for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                if (file.endsWith(".parasift.results")) {
+                    continue;
+                }
                 files.put(
                         folder.relativize(file).toString(),
                         new File(

@@ -1,6 +1,7 @@
 package org.parasift.io.internal.input;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +32,8 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
+import org.parasift.io.internal.read.FileId;
+import org.parasift.io.internal.read.FileIds;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.ReadProgress;
@@ -132,7 +136,13 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
                 sources.add(new FolderFiles.Entry(name, ""));
             }
         }
+        Map<String, FileId> ids = FileIds.of(sources, options.format(), InputDocuments::absolute);
+        sources.replaceAll(source -> source.identified(ids));
         return new InputDocuments(sources, options, files, names, notices);
+    }
+
+    private static String absolute(String name) {
+        return Path.of(name).toAbsolutePath().normalize().toString().replace(File.separatorChar, '/');
     }
 
     /**
@@ -145,10 +155,27 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
      * @return the records; the caller must close them
      */
     public static InputDocuments of(List<String> names, String above, ReadSettings options, Opener files) {
-        List<FolderFiles.Entry> sources = names.stream()
-                .map(name -> new FolderFiles.Entry(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
+        return of(names, above, ids(names, above, options), options, files);
+    }
+
+    /** Reads some of the files for which {@link #ids} were chosen. */
+    public static InputDocuments of(
+            List<String> names, String above, Map<String, FileId> ids, ReadSettings options, Opener files) {
+        List<FolderFiles.Entry> sources = entries(names, above).stream()
+                .map(source -> source.identified(ids))
                 .toList();
         return new InputDocuments(sources, options, files, List.of(), new Notices());
+    }
+
+    /** Chooses the ids for all files of a run that reads them in parts. */
+    public static Map<String, FileId> ids(List<String> names, String above, ReadSettings options) {
+        return FileIds.of(entries(names, above), options.format(), name -> name);
+    }
+
+    private static List<FolderFiles.Entry> entries(List<String> names, String above) {
+        return names.stream()
+                .map(name -> new FolderFiles.Entry(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
+                .toList();
     }
 
     /**
@@ -243,7 +270,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         } catch (IOException e) {
             // The file has already been reported as failed.
         }
-        return new InputDocument.Failed(InputFiles.id(source.name()), reason);
+        return new InputDocument.Failed(source.id().wholeOr(InputFiles.id(source.name())), reason);
     }
 
     private void finish() throws IOException {

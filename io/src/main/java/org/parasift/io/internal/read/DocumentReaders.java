@@ -56,11 +56,11 @@ public final class DocumentReaders {
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         FieldMarkup markup = new FieldMarkup(options.markdown());
         RecordOptions how = markup.configure(options.ofRecords(InputFiles.shown(name), false));
-        Function<DataReader, Records> records = reader ->
-                new Records(reader.withBlankRows(options.blankRows()), markup, name, partition, format, options);
+        Function<DataReader, Records> records = reader -> new Records(
+                reader.withBlankRows(options.blankRows()), markup, name, source.id(), partition, format, options);
         return switch (format) {
             case TEXT, HTML, XML, MHTML, DOCX -> new FileArticles(in, source, format, options);
-            case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
+            case LINES -> new Lines(LineBatches.over(in, name, options), source, options);
             case CSV, TSV -> records.apply(new TableReader(in, how, stalled));
             case JSONL ->
                 records.apply(new JsonReader(in, how, blank)

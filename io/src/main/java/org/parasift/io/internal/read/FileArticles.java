@@ -39,6 +39,7 @@ final class FileArticles extends DocumentReader {
 
     private final InputStream in;
     private final String folder;
+    private final FileId fileId;
     private final boolean skipsEmpty;
     private final Format format;
     private final Deque<InputDocument> documents = new ArrayDeque<>();
@@ -50,6 +51,7 @@ final class FileArticles extends DocumentReader {
         super(in, source.name(), options, new Notices());
         this.in = in;
         this.folder = source.folder();
+        this.fileId = source.id();
         this.skipsEmpty = source.skipsEmpty();
         this.format = format;
     }
@@ -178,7 +180,7 @@ final class FileArticles extends DocumentReader {
             notices.skip("a list of search results", "", InputFiles.shown(name));
         } else {
             // The suffix tells it from a copy that was saved as text.
-            add(InputFiles.fileName(name), WordParagraph.join(paragraphs), origin(format));
+            add(fileId.wholeOr(InputFiles.fileName(name)), WordParagraph.join(paragraphs), origin(format));
         }
     }
 
@@ -186,7 +188,7 @@ final class FileArticles extends DocumentReader {
     private void addExported(PressArticle article) {
         hasExported = true;
         int number = documents.size() + 1;
-        String id = folder + InputFiles.fileName(name) + ":" + number;
+        String id = fileId.exportedOr(folder + InputFiles.fileName(name)) + number;
         Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
@@ -259,7 +261,7 @@ final class FileArticles extends DocumentReader {
     }
 
     private String id(int index, int count) {
-        return InputFiles.id(name) + (count == 1 ? "" : ":" + (index + 1));
+        return count == 1 ? fileId.wholeOr(InputFiles.id(name)) : fileId.numberedOr(InputFiles.id(name)) + (index + 1);
     }
 
     private void add(String id, String text, Origin origin) {
@@ -268,7 +270,7 @@ final class FileArticles extends DocumentReader {
             return;
         }
         documents.add(
-                options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(InputFiles.id(name))
+                options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(id(0, 1))
                         ? new InputDocument.Text(id, ParagraphSplitter.split(id, ""), origin)
                         : InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
     }

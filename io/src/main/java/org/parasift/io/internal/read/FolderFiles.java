@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -72,9 +73,14 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
      * @param folder its subfolder within the input folder, with a slash after each name
      * @param skipsEmpty true for a Word file in a folder, where file managers create empty ones
      */
-    public record Entry(String name, String folder, boolean skipsEmpty) {
+    public record Entry(String name, String folder, boolean skipsEmpty, FileId id) {
         public Entry(String name, String folder) {
-            this(name, folder, false);
+            this(name, folder, false, FileId.BY_NAME);
+        }
+
+        /** Returns a copy with the file's id, if it has one among those that {@link FileIds} chose. */
+        public Entry identified(Map<String, FileId> ids) {
+            return new Entry(name, folder, skipsEmpty, ids.getOrDefault(name, id));
         }
     }
 
@@ -109,7 +115,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
-                .map(file -> new Entry(file, found.between(file), isWord(file)))
+                .map(file -> new Entry(file, found.between(file), isWord(file), FileId.BY_NAME))
                 .toList();
     }
 

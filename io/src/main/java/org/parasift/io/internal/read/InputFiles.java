@@ -46,7 +46,8 @@ public final class InputFiles {
         return new InvalidInputException(file, problem.line(), String.valueOf(problem.getMessage()));
     }
 
-    static String fileName(String name) {
+    /** Returns the last name of a path. */
+    public static String fileName(String name) {
         return name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
     }
 

@@ -17,13 +17,13 @@ import org.parasift.io.internal.document.ReadSettings;
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
-    private final String fileId;
+    private final String idPrefix;
     private @Nullable LineCursor cursor;
 
-    Lines(LineBatches batches, String name, ReadSettings options) {
-        super(batches, name, options, new Notices());
+    Lines(LineBatches batches, FolderFiles.Entry file, ReadSettings options) {
+        super(batches, file.name(), options, new Notices());
         this.batches = batches;
-        this.fileId = InputFiles.id(name);
+        this.idPrefix = file.id().numberedOr(InputFiles.id(name));
     }
 
     @Override
@@ -34,12 +34,12 @@ final class Lines extends DocumentReader {
                 return null;
             }
             if (batch.failure().isPresent()) {
-                String id = fileId + (batch.line() > 0 ? ":" + batch.line() : "");
+                String id = batch.line() > 0 ? idPrefix + batch.line() : idPrefix.substring(0, idPrefix.length() - 1);
                 return new InputDocument.Failed(id, batch.failure().get());
             }
             cursor = new LineCursor(batch, decoder);
         }
-        String id = fileId + ":" + cursor.line();
+        String id = idPrefix + cursor.line();
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
             String text = options.blankLines() ? cursor.trimmed() : cursor.text();

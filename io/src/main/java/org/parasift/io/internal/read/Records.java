@@ -76,6 +76,7 @@ final class Records extends DocumentReader {
             DataReader reader,
             FieldMarkup markup,
             String name,
+            FileId fileId,
             Partition partition,
             Format format,
             ReadSettings options) {
@@ -86,7 +87,7 @@ final class Records extends DocumentReader {
         this.format = format;
         this.context = options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name)) : null;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
-        this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
+        this.idPrefix = fileId.numberedOr((partitioned ? partition.folders() : "") + InputFiles.id(name));
         if (partitioned && format != Format.PARQUET) {
             notices.add("partition columns in folder names are copied only to Parquet rows", InputFiles.shown(name));
         }
