@@ -12,7 +12,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** The ZIP container of an Excel or Word file (ECMA-376, part 2). Parts are named in lower case. */
-final class OfficePackage implements Closeable {
+public final class OfficePackage implements Closeable {
     private final ZipFile zip;
     private final String kind;
     private final RowSource.Limits limits;
@@ -20,7 +20,7 @@ final class OfficePackage implements Closeable {
     private final Map<String, Map<String, String>> relations = new HashMap<>();
 
     /** Opens a file and takes over the channel. Messages call it a {@code kind}, such as "workbook". */
-    OfficePackage(FileChannel file, String kind, RowSource.Limits limits) throws IOException {
+    public OfficePackage(FileChannel file, String kind, RowSource.Limits limits) throws IOException {
         this.kind = kind;
         this.limits = limits;
         try {
@@ -48,17 +48,17 @@ final class OfficePackage implements Closeable {
     }
 
     /** Returns whether a part exists and has not been opened. */
-    boolean has(String name) {
+    public boolean has(String name) {
         return entries.containsKey(name);
     }
 
     /** Returns the name of the main part, or {@code fallback} if the package declares none. */
-    String mainPart(String fallback) throws IOException, XMLStreamException {
+    public String mainPart(String fallback) throws IOException, XMLStreamException {
         return related("", "officeDocument", fallback);
     }
 
     /** Returns the name of the part of this type that a part refers to, or {@code fallback} if there is none. */
-    String related(String source, String type, String fallback) throws IOException, XMLStreamException {
+    public String related(String source, String type, String fallback) throws IOException, XMLStreamException {
         if (has(relationsOf(source))) {
             relations.put(source, relations(source));
         }
@@ -88,7 +88,7 @@ final class OfficePackage implements Closeable {
     }
 
     /** Opens each part at most once, so that the declared sizes bound the work. */
-    OfficePart open(String name) throws IOException, XMLStreamException {
+    public OfficePart open(String name) throws IOException, XMLStreamException {
         ZipArchiveEntry entry = entries.remove(name);
         if (entry == null) {
             throw new IOException("a damaged " + kind + " (no part " + name + ")");

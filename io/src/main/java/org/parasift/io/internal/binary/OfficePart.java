@@ -20,7 +20,7 @@ import org.codehaus.stax2.XMLStreamReader2;
  * Streams the elements of one XML part of an Office file. Namespaces are ignored, so that Transitional and Strict OOXML are
  * read alike. The parser never loads a DTD or an external entity.
  */
-final class OfficePart extends CheckedInputStream {
+public final class OfficePart extends CheckedInputStream {
     private static final int MAX_DEPTH = 10_000;
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
@@ -44,7 +44,7 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Advances to the next start tag and returns its name, or an empty string at the end tag of {@code parent}. */
-    String next(String parent) throws XMLStreamException {
+    public String next(String parent) throws XMLStreamException {
         while (xml.hasNext()) {
             int event = nextEvent();
             if (event == XMLStreamConstants.START_ELEMENT) {
@@ -58,7 +58,7 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Advances to the next start or end tag and returns its name, or an empty string at the end of the part. */
-    String nextTag() throws XMLStreamException {
+    public String nextTag() throws XMLStreamException {
         while (xml.hasNext()) {
             int event = nextEvent();
             if (event == XMLStreamConstants.START_ELEMENT || event == XMLStreamConstants.END_ELEMENT) {
@@ -68,7 +68,7 @@ final class OfficePart extends CheckedInputStream {
         return "";
     }
 
-    boolean isAtStartTag() {
+    public boolean isAtStartTag() {
         return xml.isStartElement();
     }
 
@@ -82,7 +82,7 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Advances to the next element with this name inside {@code parent}, which is empty for the whole part. */
-    boolean find(String name, String parent) throws XMLStreamException {
+    public boolean find(String name, String parent) throws XMLStreamException {
         String found;
         do {
             found = next(parent);
@@ -91,7 +91,7 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Advances to the end tag of the current element. */
-    void skipElement() throws XMLStreamException {
+    public void skipElement() throws XMLStreamException {
         for (int depth = 1; depth > 0; ) {
             int event = nextEvent();
             if (event == XMLStreamConstants.START_ELEMENT) {
@@ -103,12 +103,12 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Returns an attribute of the current element, or an empty string. */
-    String attribute(String name) {
+    public String attribute(String name) {
         return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
     }
 
     /** Reads the text of the current element as it is written. */
-    String literalText() throws XMLStreamException {
+    public String literalText() throws XMLStreamException {
         return xml.getElementText();
     }
 
@@ -137,12 +137,12 @@ final class OfficePart extends CheckedInputStream {
     }
 
     /** Declares that nothing read so far is held in memory, so that it no longer counts toward the row limit. */
-    void release() {
+    public void release() {
         released = count;
     }
 
     /** Skips the rest of the part, verifies its checksum and closes it. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         released = Long.MAX_VALUE;
         transferTo(OutputStream.nullOutputStream());
         close();

@@ -9,9 +9,9 @@ import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.io.internal.press.ExportedPage;
-import org.parasift.io.internal.press.OmittedLines;
-import org.parasift.io.internal.press.PressArticle;
+import org.parasift.io.internal.press.article.ExportedPage;
+import org.parasift.io.internal.press.article.OmittedLines;
+import org.parasift.io.internal.press.article.PressArticle;
 import org.parasift.text.Article;
 
 /**

@@ -3,6 +3,8 @@ package org.parasift.io.internal.press;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
 
 /**
  * Divides the lines of Nexis, Nexis Uni and Factiva into articles. An article ends at its marker, or else where the next

@@ -5,6 +5,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.parasift.classify.internal.text.export.ExportFields;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.HeadlineLines;
+import org.parasift.io.internal.press.article.OmittedLines;
+import org.parasift.io.internal.press.article.PressArticle;
 
 /**
  * The lines of an exported article, from its number, section or headline to its end marker. A cover page and a search summary are

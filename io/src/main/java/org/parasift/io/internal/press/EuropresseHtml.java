@@ -8,6 +8,11 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.select.Elements;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportHtml;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressArticle;
 
 /** Reads Europresse's HTML. An article is an {@code <article>} with a header and a footer, or a table cell in older files. */
 final class EuropresseHtml {

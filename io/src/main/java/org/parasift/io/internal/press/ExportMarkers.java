@@ -3,6 +3,7 @@ package org.parasift.io.internal.press;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.press.article.ExportLine;
 
 /** Recognizes the lines with which databases begin and end their articles. */
 final class ExportMarkers {

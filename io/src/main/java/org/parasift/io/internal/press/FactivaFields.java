@@ -8,6 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.CoverPage;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /** Reads a Factiva article that was saved with its indexing. Each value follows its code, in the same line or below it. */
 final class FactivaFields {

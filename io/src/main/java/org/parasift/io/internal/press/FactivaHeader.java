@@ -2,6 +2,10 @@ package org.parasift.io.internal.press;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads the header of a Factiva article. Its lines have no labels, but a fixed order: section, headline, author, word

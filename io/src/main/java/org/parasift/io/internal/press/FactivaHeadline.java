@@ -3,6 +3,11 @@ package org.parasift.io.internal.press;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.Bylines;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.SectionNames;
 
 /**
  * The headline of a Factiva article without field codes. The section may precede it, and the author may follow it.

@@ -9,6 +9,12 @@ import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.select.Elements;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportHtml;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads Factiva's HTML. An article is a {@code <div class="article enArticle">}, named after its language. It holds

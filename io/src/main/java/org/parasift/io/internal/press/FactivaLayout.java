@@ -6,6 +6,12 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.CoverPage;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads an article of Factiva's RTF. It has a {@link FactivaHeader} that goes on with the page, language and copyright,

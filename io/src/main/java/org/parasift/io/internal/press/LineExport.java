@@ -8,6 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressArticle;
 
 /**
  * An export that is laid out in lines, in any file format. It is divided into pieces, and each piece is read by the layout

@@ -2,6 +2,11 @@ package org.parasift.io.internal.press;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * The lines below the counter of a classic Nexis article: a centred source, date and edition, the headline, and the first

@@ -8,6 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportHtml;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads Nexis's HTML. An article is a sequence of blocks: a counter, the source, the date, the headline, fields, the

@@ -4,6 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.CoverPage;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads an article of classic Nexis. It has a counter, a {@link NexisHeader}, fields with labels in capitals, the

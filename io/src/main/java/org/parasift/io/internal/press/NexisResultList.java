@@ -2,6 +2,9 @@ package org.parasift.io.internal.press;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.CoverPage;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
 
 /** Recognizes the list of results that Nexis Uni adds to a download of single files, in any language. */
 final class NexisResultList {

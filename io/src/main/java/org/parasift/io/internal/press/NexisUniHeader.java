@@ -5,6 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * The header of a Nexis Uni article. Its masthead has no labels: the headline, perhaps a collection, the source, perhaps an

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /**
  * Reads an article of Nexis Uni. It has a header, sections such as "Body" and "Classification", and the line "End of

@@ -10,9 +10,13 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.HeadlineLines;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.word.WordParagraph;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 

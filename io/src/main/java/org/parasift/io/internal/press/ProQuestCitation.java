@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.PressDate;
 
 /** Finds the source and date among the labelled fields of a ProQuest article, in any interface language. */
 final class ProQuestCitation {

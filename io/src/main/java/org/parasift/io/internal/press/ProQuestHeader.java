@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.ExportLine;
 
 /** Recognizes the lines that ProQuest puts above the text of an article. */
 final class ProQuestHeader {

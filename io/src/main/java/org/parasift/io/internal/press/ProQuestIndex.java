@@ -4,6 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.HeadlineLines;
 
 /**
  * Finds the index fields below the text of a ProQuest article. A story may end with lines such as "Location: …" or

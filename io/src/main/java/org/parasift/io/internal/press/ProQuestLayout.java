@@ -7,6 +7,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.press.article.ArticleParts;
+import org.parasift.io.internal.press.article.Citation;
+import org.parasift.io.internal.press.article.CoverPage;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
+import org.parasift.io.internal.press.article.Headlines;
 
 /**
  * Reads an article of ProQuest. It has a headline, fields such as the author, links and abstract, the full text, and

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.press.article.ExportLine;
+import org.parasift.io.internal.press.article.ExportLines;
 
 /**
  * Divides the lines of ProQuest into articles. In text, a line of 60 underscores precedes each section. Those that are

@@ -17,8 +17,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.binary.WordFile;
-import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
@@ -29,8 +27,10 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
-import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.word.WordFile;
+import org.parasift.io.internal.word.WordParagraph;
 import org.parasift.text.ParagraphSplitter;
 
 /** Reads a plain-text, XML, HTML, MIME or Word file into memory and splits it into articles. */

@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.UnsupportedFormat;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.word.WordFile;
 
 /**
  * Lists the article files of a folder recursively, sorted by name and following links. Every other file or folder is reported as

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.EncodedInput;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.UnsupportedFormat;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.io.internal.word.WordFile;
 
 /**
  * Detects a file's format from its first bytes, or else from its suffix. An ambiguous file is refused with the option that resolves

@@ -8,8 +8,8 @@ import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.markdown.Outline;
-import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
+import org.parasift.io.internal.press.article.PressArticle;
 import org.parasift.text.Paragraph;
 
 /** Puts the title of an article from a press export above its text, in the outputs that have no field for it. */

@@ -8,7 +8,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.io.internal.binary.WordParagraph;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.word.WordParagraph;
 
 /** Tests that both lines of a headline are in the title or protected in the text, for every pair of awkward lines. */
 @Tag("slow")

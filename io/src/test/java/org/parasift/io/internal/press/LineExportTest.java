@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.io.internal.binary.WordParagraph;
+import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.word.WordParagraph;
 
 /** Tests the exports that are laid out in lines, both as text and as the paragraphs of a Word or RTF file. */
 class LineExportTest {

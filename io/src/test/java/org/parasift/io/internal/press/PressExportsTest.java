@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.io.internal.press.article.OmittedLines;
+import org.parasift.io.internal.press.article.PressArticle;
 
 class PressExportsTest {
     private static final String TALKS = "Talks resume | The Courier | 2031-03-04 | ";

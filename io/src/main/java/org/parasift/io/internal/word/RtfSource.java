@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import com.rtfparserkit.parser.IRtfSource;
 import java.io.EOFException;

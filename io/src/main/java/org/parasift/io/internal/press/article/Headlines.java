@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  * body as a subheading, which the model may not remove. Adjacent two-word names form the title together if the
  * layout does not show which is the headline.
  */
-final class Headlines {
-    static final int MAX_LINES = 5;
+public final class Headlines {
+    public static final int MAX_LINES = 5;
 
     private static final Pattern OPEN_END = Pattern.compile("[;:,–—-]$");
 
@@ -35,12 +35,12 @@ final class Headlines {
     private Headlines() {}
 
     /** Returns the index of the first line of the headline that includes a known line. It is at least {@code limit}. */
-    static int start(List<ExportLine> lines, int known, int limit) {
+    public static int start(List<ExportLine> lines, int known, int limit) {
         return startOfRun(lines, known, limit, Headlines::leadsTo);
     }
 
     /** Returns the index after the headline that includes a known line. It is at most {@code limit}. */
-    static int end(List<ExportLine> lines, int known, int limit) {
+    public static int end(List<ExportLine> lines, int known, int limit) {
         return endOfRun(lines, known, limit, Headlines::follows);
     }
 
@@ -48,12 +48,12 @@ final class Headlines {
      * Returns the first index of the run of names that includes a line. If the layout does not show the headline, any of
      * "World News", "Truce Holds" and "Ann Writer" could be it, so all of them form the title.
      */
-    static int startOfNames(List<ExportLine> lines, int index, int limit) {
+    public static int startOfNames(List<ExportLine> lines, int index, int limit) {
         return startOfRun(lines, index, limit, Headlines::areNames);
     }
 
     /** Returns the index after the run of names that includes a line; see {@link #startOfNames}. */
-    static int endOfNames(List<ExportLine> lines, int index, int limit) {
+    public static int endOfNames(List<ExportLine> lines, int index, int limit) {
         return endOfRun(lines, index, limit, Headlines::areNames);
     }
 
@@ -61,7 +61,7 @@ final class Headlines {
      * Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one or two
      * separate lines. A single sentence may be a note or a headline, such as "Talks resume in the U.S.".
      */
-    static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
+    public static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
         List<ExportLine> notes = CoverPage.proseIn(lines.subList(limit, title));
         boolean hasCover =
                 title > MAX_LINES_WITHOUT_COVER || (title > 1 && !lines.get(1).afterGap());
@@ -85,21 +85,21 @@ final class Headlines {
     }
 
     /** Returns the doubtful ones of the lines between a title and the next part of its header. */
-    static List<ExportLine> doubtfulBelow(List<ExportLine> lines) {
+    public static List<ExportLine> doubtfulBelow(List<ExportLine> lines) {
         return lines.stream().filter(line -> mayBelong(line.text())).toList();
     }
 
     /** Returns whether a line may be part of a headline, as "By Friday, envoys leave" may but "By Ann Writer" may not. */
-    static boolean mayBelong(String line) {
+    public static boolean mayBelong(String line) {
         return !Bylines.isCertain(line) && !ExportLines.isCertainNotice(line);
     }
 
-    static String join(List<ExportLine> lines) {
+    public static String join(List<ExportLine> lines) {
         return String.join(" ", ExportLine.texts(lines));
     }
 
     /** Returns whether a line reads as a headline, and not as names such as "Heard on the Street". */
-    static boolean isPhrase(String line) {
+    public static boolean isPhrase(String line) {
         if (Bylines.mayBe(line) || ExportLines.isNotice(line)) {
             return false;
         }
@@ -109,7 +109,7 @@ final class Headlines {
     }
 
     /** Returns whether a line ends with punctuation that announces another. */
-    static boolean isOpen(String line) {
+    public static boolean isOpen(String line) {
         return OPEN_END.matcher(line).find();
     }
 

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public record PressArticle(
         subheadings = Set.copyOf(subheadings);
     }
 
-    PressArticle with(OmittedLines lines) {
+    public PressArticle with(OmittedLines lines) {
         return new PressArticle(title, source, date, text, html, subheadings, lines);
     }
 

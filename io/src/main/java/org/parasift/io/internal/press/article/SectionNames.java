@@ -1,9 +1,9 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.regex.Pattern;
 
 /** Recognizes the usual sections of newspapers. Any other name above a headline, such as "Ukraine", may be a part of it. */
-final class SectionNames {
+public final class SectionNames {
     private static final Pattern NAME = Pattern.compile("(?iu)(?:"
             // English
             + "world|international|foreign|national|nation|home|local|metro|metropolitan|news|politics|business|economy"
@@ -22,7 +22,7 @@ final class SectionNames {
     private SectionNames() {}
 
     /** Returns whether a line has only such names, as "World News" and "Foreign Desk; SECTA" do. */
-    static boolean matches(String line) {
+    public static boolean matches(String line) {
         return SEPARATOR.splitAsStream(line).allMatch(NAME.asMatchPredicate());
     }
 }

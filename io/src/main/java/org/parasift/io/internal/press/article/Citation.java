@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.List;
 import java.util.Set;
@@ -10,22 +10,22 @@ import org.parasift.io.internal.markup.HtmlText;
  *
  * @param subheadings the lines of the header that go into the text, but may belong to the headline
  */
-record Citation(String title, String source, String date, Set<String> subheadings) {
-    static final Citation NONE = new Citation("", "", "");
+public record Citation(String title, String source, String date, Set<String> subheadings) {
+    public static final Citation NONE = new Citation("", "", "");
 
-    Citation(String title, String source, String date) {
+    public Citation(String title, String source, String date) {
         this(title, source, date, Set.of());
     }
 
-    Citation withSubheadings(List<ExportLine> lines) {
+    public Citation withSubheadings(List<ExportLine> lines) {
         return new Citation(title, source, date, Set.copyOf(ExportLine.texts(lines)));
     }
 
-    PressArticle withText(String text) {
+    public PressArticle withText(String text) {
         return article(text, "");
     }
 
-    PressArticle withHtml(List<? extends Node> body) {
+    public PressArticle withHtml(List<? extends Node> body) {
         String html = ExportHtml.fragment(body);
         return article(HtmlText.of(html), html);
     }

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
-import org.parasift.io.internal.binary.RunFormat.Position;
+import org.parasift.io.internal.binary.OfficePart;
+import org.parasift.io.internal.word.RunFormat.Position;
 
 /** The properties that a run, a style or the defaults of a Word file set and that affect the text (ECMA-376, 17.3.2). */
 record RunProperties(Map<Property, String> values) {

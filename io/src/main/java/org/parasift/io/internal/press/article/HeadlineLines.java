@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the lines of an export from which an article's title was read. */
-final class HeadlineLines {
+public final class HeadlineLines {
     /** A field code or label before the headline, such as {@code HD} or {@code HEADLINE:}. */
     private static final Pattern LABEL = Pattern.compile("\\p{Lu}{2,10}+[:\\h|]++");
 
@@ -18,7 +18,7 @@ final class HeadlineLines {
     private HeadlineLines() {}
 
     /** Returns the first lines that spell a title, without their label. The result is empty if there are none. */
-    static List<ExportLine> find(String title, List<ExportLine> lines) {
+    public static List<ExportLine> find(String title, List<ExportLine> lines) {
         String letters = letters(title);
         for (int first = 0; first < lines.size() && !letters.isEmpty(); first++) {
             List<ExportLine> run = spelling(letters, lines, first);
@@ -54,7 +54,7 @@ final class HeadlineLines {
     }
 
     /** Returns the letters and digits of a text. */
-    static String letters(String text) {
+    public static String letters(String text) {
         return IGNORED.matcher(text).replaceAll("");
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.text.Normalizer;
 import java.time.DateTimeException;
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the date in a line such as "March 14, 2013 Thursday, Final Edition", without knowing its language. */
-final class PressDate {
+public final class PressDate {
     /** One month per line. The runtime's locale data is not used, because it is optional and differs by version. */
     private static final List<List<String>> MONTHS = months("""
             january januari jänner janvier enero gennaio janeiro января январь ocak
@@ -72,7 +72,7 @@ final class PressDate {
     private PressDate() {}
 
     /** Returns the date in ISO 8601 if the line can be read as exactly one day, which 03/04/2031 cannot. */
-    static Optional<String> iso(String line) {
+    public static Optional<String> iso(String line) {
         String plain = Normalizer.normalize(ExportLines.oneLine(line), Normalizer.Form.NFC)
                 .toLowerCase(Locale.ROOT);
         Set<LocalDate> readings = new HashSet<>();
@@ -84,12 +84,12 @@ final class PressDate {
         return readings.size() == 1 ? Optional.of(readings.iterator().next().toString()) : Optional.empty();
     }
 
-    static boolean hasYear(String line) {
+    public static boolean hasYear(String line) {
         return ANY_YEAR.matcher(line).find();
     }
 
     /** Returns whether a line of a header may be its date, even one that {@link #iso} cannot read. */
-    static boolean isDateLine(String line) {
+    public static boolean isDateLine(String line) {
         return DATE_LINE.matcher(line).lookingAt() && !ExportLines.isCopyright(line);
     }
 

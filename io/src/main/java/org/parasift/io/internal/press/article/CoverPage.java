@@ -1,14 +1,14 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Tells a user's prose from the lines that a database puts around its articles. */
-final class CoverPage {
+public final class CoverPage {
     private CoverPage() {}
 
     /** Selects the prose on a cover page, including the wrapped lines that lead up to the end of a sentence. */
-    static List<ExportLine> proseIn(List<ExportLine> cover) {
+    public static List<ExportLine> proseIn(List<ExportLine> cover) {
         List<ExportLine> prose = new ArrayList<>();
         int start = 0;
         for (int i = 0; i < cover.size(); i++) {

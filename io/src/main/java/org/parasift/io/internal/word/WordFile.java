@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +11,10 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
+import org.parasift.io.internal.binary.OfficePackage;
+import org.parasift.io.internal.binary.OfficePart;
+import org.parasift.io.internal.binary.RowSource;
+import org.parasift.io.internal.binary.TemporaryFile;
 
 /**
  * Reads the paragraphs of a Word or RTF file, including those in tables, text boxes and notes. Tracked changes count as

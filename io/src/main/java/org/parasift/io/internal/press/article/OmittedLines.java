@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.List;
 import org.parasift.classify.internal.text.export.ExportFields;

@@ -1,10 +1,12 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLStreamException;
+import org.parasift.io.internal.binary.OfficePackage;
+import org.parasift.io.internal.binary.OfficePart;
 
 /** The styles of a Word file (ECMA-376, 17.7), which can hide, raise or strike out a run, or set a symbol font. */
 final class WordStyles {

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,7 +10,7 @@ import org.jsoup.nodes.Node;
 import org.parasift.io.internal.markup.HtmlText;
 
 /** Parses the HTML of exports and writes parts of it again. */
-final class ExportHtml {
+public final class ExportHtml {
     /** These tags highlight search terms, also inside a word, which must not be divided there. */
     private static final Pattern HIGHLIGHT =
             Pattern.compile("</?(?:span|font|mark)(?U:\\b)(?:[^<>\"]++|\"[^\"]*+\")*+>");
@@ -20,7 +20,7 @@ final class ExportHtml {
     private ExportHtml() {}
 
     /** Returns the body of a page or fragment. */
-    static Element parse(String html) {
+    public static Element parse(String html) {
         Document page = Jsoup.parse(html);
         page.outputSettings().prettyPrint(false);
         return page.body();
@@ -33,17 +33,17 @@ final class ExportHtml {
     }
 
     /** Returns the lines of the text of nodes. */
-    static List<ExportLine> lines(List<? extends Node> nodes) {
+    public static List<ExportLine> lines(List<? extends Node> nodes) {
         return nodes.isEmpty() ? List.of() : ExportLine.inText(HtmlText.of(fragment(nodes)));
     }
 
     /** Returns the prose in markup that is outside the articles. */
-    static List<String> proseIn(String html) {
+    public static List<String> proseIn(String html) {
         return ExportLine.texts(CoverPage.proseIn(ExportLine.inText(HtmlText.of(html))));
     }
 
     /** Returns the first line of an element's text. */
-    static String firstLine(Element element) {
+    public static String firstLine(Element element) {
         return HtmlText.of(fragment(List.of(element))).lines().findFirst().orElse("");
     }
 }

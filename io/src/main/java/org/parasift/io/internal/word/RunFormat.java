@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import org.parasift.io.internal.numerals.Numerals;
 

@@ -1,10 +1,10 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.regex.Pattern;
 
 /** Recognizes bylines by their wording. A headline may begin with the same word. */
-final class Bylines {
-    static final Pattern START = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
+public final class Bylines {
+    public static final Pattern START = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
 
     /** A byline in other words, such as "From our correspondent" or "A. Writer, Political Editor". */
     private static final Pattern CREDIT =
@@ -28,12 +28,12 @@ final class Bylines {
     private Bylines() {}
 
     /** Returns whether a line has any sign of a byline. */
-    static boolean mayBe(String line) {
+    public static boolean mayBe(String line) {
         return START.matcher(line).lookingAt() || CREDIT.matcher(line).find();
     }
 
     /** Returns whether a line is a byline, provided that it is where the layout has the author. */
-    static boolean isLikely(String line) {
+    public static boolean isLikely(String line) {
         return hasForm(line) && !isPhrase(line);
     }
 
@@ -45,7 +45,7 @@ final class Bylines {
     }
 
     /** Returns whether a line starts as a byline does, and goes on with names or a credit. */
-    static boolean hasForm(String line) {
+    public static boolean hasForm(String line) {
         return START.matcher(line).lookingAt() && (CREDIT.matcher(line).find() || !hasCommonWord(line));
     }
 

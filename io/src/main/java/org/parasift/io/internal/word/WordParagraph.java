@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Recognizes the lines that several layouts have in common. */
-final class ExportLines {
+public final class ExportLines {
     private static final Pattern COUNTER = Pattern.compile("\\D{0,15}\\d[\\d,.]*+\\D{1,12}\\d[\\d,.]*+\\D{0,15}");
     private static final Pattern COPYRIGHT = Pattern.compile("(?i)copyright(?U:\\b)|©|\\(c\\) ");
     private static final Pattern FIELD = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\h/()'’-]{0,39}[:：](?!//)");
@@ -47,16 +47,16 @@ final class ExportLines {
     private ExportLines() {}
 
     /** Returns whether a line numbers an article in any language, as "3 of 74 DOCUMENTS" does. */
-    static boolean isCounter(String line) {
+    public static boolean isCounter(String line) {
         return COUNTER.matcher(line).matches();
     }
 
-    static boolean isCopyright(String line) {
+    public static boolean isCopyright(String line) {
         return COPYRIGHT.matcher(line).lookingAt();
     }
 
     /** Returns whether a line is a legal notice, unlike "Copyright talks collapsed in 2009". */
-    static boolean isNotice(String line) {
+    public static boolean isNotice(String line) {
         return isCertainNotice(line) || (isCopyright(line) && lowerCaseWords(line) < 2);
     }
 
@@ -66,7 +66,7 @@ final class ExportLines {
     }
 
     /** Returns whether a line ends as a sentence does, unlike a date or a list of subjects. */
-    static boolean isSentence(String line) {
+    public static boolean isSentence(String line) {
         return SENTENCE_END.matcher(line).find();
     }
 
@@ -74,13 +74,13 @@ final class ExportLines {
      * Returns whether a line is a sentence and cannot be a name: "It rose 12%.", but not "Courier Inc.". Such a line is
      * never a field, a source or part of a cover page, unless the layout proves it.
      */
-    static boolean isStatement(String line) {
+    public static boolean isStatement(String line) {
         return STATEMENT_END.matcher(line).find()
                 || (FINAL_PUNCTUATION.matcher(line).find() && lowerCaseWords(line) > 0);
     }
 
     /** Returns whether a line reads as part of a sentence, with or without its end. */
-    static boolean isRunningText(String line) {
+    public static boolean isRunningText(String line) {
         return isStatement(line) || lowerCaseWords(line) >= MIN_WORDS_OF_RUNNING_TEXT;
     }
 
@@ -90,7 +90,7 @@ final class ExportLines {
     }
 
     /** Returns whether a line may be a sentence. A long line needs only final punctuation. */
-    static boolean isProse(String line) {
+    public static boolean isProse(String line) {
         return isSentence(line)
                 || isStatement(line)
                 || (line.length() > MAX_NAME_LENGTH
@@ -98,7 +98,7 @@ final class ExportLines {
     }
 
     /** Returns whether a line is prose that is too long for a name such as "Courier Inc.". */
-    static boolean isLongProse(String line) {
+    public static boolean isLongProse(String line) {
         return line.length() > MAX_NAME_LENGTH && isProse(line);
     }
 
@@ -128,13 +128,13 @@ final class ExportLines {
         return LIST_MARKER.matcher(line).lookingAt();
     }
 
-    static String withoutListMarker(String line) {
+    public static String withoutListMarker(String line) {
         Matcher marker = LIST_MARKER.matcher(line);
         return oneLine(marker.lookingAt() ? line.substring(marker.end()) : line);
     }
 
     /** Returns whether the prose outside some articles is a text of its own, which only quotes them. */
-    static boolean outweighs(List<String> outside, List<String> articles) {
+    public static boolean outweighs(List<String> outside, List<String> articles) {
         long length = outside.stream().mapToLong(String::length).sum();
         return length >= MIN_STORY_LENGTH
                 && (articles.size() == 1
@@ -142,42 +142,42 @@ final class ExportLines {
     }
 
     /** Returns whether a line has the form "Label: value". */
-    static boolean isField(String line) {
+    public static boolean isField(String line) {
         return FIELD.matcher(line).lookingAt();
     }
 
-    static boolean isProseField(String line) {
+    public static boolean isProseField(String line) {
         return isSupplement(line) || STORY_LABEL.matcher(label(line)).matches();
     }
 
     /** Returns whether a line has the label of a lead, an abstract, a caption or a correction. */
-    static boolean isSupplement(String line) {
+    public static boolean isSupplement(String line) {
         return SUPPLEMENT_LABEL.matcher(label(line)).matches();
     }
 
     /** Returns the label of a field, or an empty string for any other line. */
-    static String label(String line) {
+    public static String label(String line) {
         Matcher field = FIELD.matcher(line);
         return field.lookingAt() ? oneLine(line.substring(0, field.end() - 1)) : "";
     }
 
     /** Returns a line without its label. */
-    static String value(String line) {
+    public static String value(String line) {
         return oneLine(line.substring(labelEnd(line)));
     }
 
     /** Returns the offset after the colon of a field, or 0 for any other line. */
-    static int labelEnd(String line) {
+    public static int labelEnd(String line) {
         Matcher field = FIELD.matcher(line);
         return field.lookingAt() ? field.end() : 0;
     }
 
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         return WHITESPACE.matcher(text).replaceAll(" ").strip();
     }
 
     /** Returns the index of the first match at or after {@code from}, or the size of the list if there is none. */
-    static <T> int find(List<T> items, int from, Predicate<T> test) {
+    public static <T> int find(List<T> items, int from, Predicate<T> test) {
         return IntStream.range(from, items.size())
                 .filter(i -> test.test(items.get(i)))
                 .findFirst()
@@ -185,7 +185,7 @@ final class ExportLines {
     }
 
     /** Returns the index of the last match, or -1 if there is none. */
-    static <T> int findLast(List<T> items, Predicate<T> test) {
+    public static <T> int findLast(List<T> items, Predicate<T> test) {
         int index = items.size() - 1;
         while (index >= 0 && !test.test(items.get(index))) {
             index--;
@@ -194,7 +194,7 @@ final class ExportLines {
     }
 
     /** Divides a list at ascending indices, of which the first is 0. */
-    static <T> List<List<T>> cut(List<T> items, List<Integer> starts) {
+    public static <T> List<List<T>> cut(List<T> items, List<Integer> starts) {
         List<List<T>> pieces = new ArrayList<>();
         for (int i = 0; i < starts.size(); i++) {
             pieces.add(items.subList(starts.get(i), i + 1 < starts.size() ? starts.get(i + 1) : items.size()));
@@ -203,7 +203,7 @@ final class ExportLines {
     }
 
     /** Returns a line, or an empty string if the index is out of range. */
-    static String at(List<String> lines, int index) {
+    public static String at(List<String> lines, int index) {
         return index >= 0 && index < lines.size() ? lines.get(index) : "";
     }
 }

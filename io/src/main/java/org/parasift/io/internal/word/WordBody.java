@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -6,7 +6,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import javax.xml.stream.XMLStreamException;
-import org.parasift.io.internal.binary.RunProperties.Property;
+import org.parasift.io.internal.binary.OfficePart;
+import org.parasift.io.internal.word.RunProperties.Property;
 
 /** Reads the visible runs in the main part of a Word file, or in one of its notes (ECMA-376, 17.3). */
 final class WordBody {

@@ -1,8 +1,8 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import com.rtfparserkit.rtf.Command;
 import java.util.Optional;
-import org.parasift.io.internal.binary.RunFormat.Position;
+import org.parasift.io.internal.word.RunFormat.Position;
 
 /** The state of an RTF group. A group inherits it from its parent, and its changes end with its closing brace. */
 final class RtfGroup {

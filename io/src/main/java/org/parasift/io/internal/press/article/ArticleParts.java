@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,23 +15,23 @@ import java.util.stream.Stream;
  * @param signs how many signs of the layout the lines have; one that ordinary texts never have counts twice
  * @param spaced whether blank lines separate the paragraphs of a Word file, even if it has no empty ones
  */
-record ArticleParts(
+public record ArticleParts(
         Citation citation, int start, List<ExportLine> body, List<ExportLine> outside, int signs, boolean spaced) {
     /** A piece with fewer signs keeps all its lines. Several pieces with this many are an export. */
-    static final int SIGNS_OF_ARTICLE = 2;
+    public static final int SIGNS_OF_ARTICLE = 2;
 
-    ArticleParts {
+    public ArticleParts {
         body = body.stream().filter(line -> !line.text().isEmpty()).toList();
         Set<ExportLine> inBody = outside.isEmpty() ? Set.of() : new HashSet<>(body);
         outside = outside.stream().filter(line -> !inBody.contains(line)).toList();
     }
 
     /** Returns the parts of lines that no layout knows. */
-    static ArticleParts unknown(List<ExportLine> lines) {
+    public static ArticleParts unknown(List<ExportLine> lines) {
         return new ArticleParts(Citation.NONE, 0, lines, List.of(), 0, true);
     }
 
-    static int count(boolean... signs) {
+    public static int count(boolean... signs) {
         int count = 0;
         for (boolean sign : signs) {
             count += sign ? 1 : 0;
@@ -40,7 +40,7 @@ record ArticleParts(
     }
 
     /** Returns these parts with more prose outside the article. */
-    ArticleParts withOutside(List<ExportLine> prose) {
+    public ArticleParts withOutside(List<ExportLine> prose) {
         return new ArticleParts(
                 citation,
                 start,
@@ -50,12 +50,12 @@ record ArticleParts(
                 spaced);
     }
 
-    ArticleParts withStart(int index) {
+    public ArticleParts withStart(int index) {
         return new ArticleParts(citation, index, body, outside, signs, spaced);
     }
 
     /** Returns the body and the prose around it, in the order of a text file. */
-    List<ExportLine> allProse() {
+    public List<ExportLine> allProse() {
         return Stream.concat(outside.stream(), body.stream())
                 .distinct()
                 .sorted(Comparator.comparingInt(line -> line.range().index()))
@@ -63,7 +63,7 @@ record ArticleParts(
     }
 
     /** Returns the text of the body. */
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder();
         for (ExportLine line : body) {
             if (!text.isEmpty()) {

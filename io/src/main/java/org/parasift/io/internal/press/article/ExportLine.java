@@ -1,9 +1,9 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.parasift.io.internal.binary.WordParagraph;
+import org.parasift.io.internal.word.WordParagraph;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
@@ -16,7 +16,8 @@ import org.parasift.text.ParagraphSplitter;
  * @param space the whitespace before it
  * @param afterGap whether a blank line or an empty paragraph precedes it
  */
-record ExportLine(String text, String label, Paragraph range, String space, boolean afterGap, Formatting formatting) {
+public record ExportLine(
+        String text, String label, Paragraph range, String space, boolean afterGap, Formatting formatting) {
     /** Nexis wraps its text at about 80 columns, so only a line of this length goes on in the next one. */
     private static final int MIN_WRAPPED_LENGTH = 55;
 
@@ -31,17 +32,17 @@ record ExportLine(String text, String label, Paragraph range, String space, bool
      * @param continued whether it follows a line break within its paragraph
      * @param notes the footnotes and endnotes of its paragraph, if it is the first line; no layout reads them
      */
-    record Formatting(
+    public record Formatting(
             List<String> bookmarks, boolean ruled, boolean underlined, boolean continued, List<String> notes) {
         static final Formatting NONE = new Formatting(List.of(), false, false, false, List.of());
         static final Formatting CONTINUED = new Formatting(List.of(), false, false, true, List.of());
     }
 
-    static List<ExportLine> inText(String text) {
+    public static List<ExportLine> inText(String text) {
         return split(text, Formatting.NONE);
     }
 
-    static List<ExportLine> inWord(List<WordParagraph> paragraphs) {
+    public static List<ExportLine> inWord(List<WordParagraph> paragraphs) {
         List<ExportLine> lines = new ArrayList<>();
         List<String> bookmarks = new ArrayList<>();
         boolean afterGap = false;
@@ -79,44 +80,44 @@ record ExportLine(String text, String label, Paragraph range, String space, bool
         return lines;
     }
 
-    static List<String> texts(List<ExportLine> lines) {
+    public static List<String> texts(List<ExportLine> lines) {
         return lines.stream().map(ExportLine::text).toList();
     }
 
-    boolean matches(Pattern pattern) {
+    public boolean matches(Pattern pattern) {
         return pattern.matcher(text).matches();
     }
 
-    boolean startsWith(Pattern pattern) {
+    public boolean startsWith(Pattern pattern) {
         return pattern.matcher(text).lookingAt();
     }
 
-    boolean hasBookmark(Pattern name) {
+    public boolean hasBookmark(Pattern name) {
         return formatting.bookmarks.stream().anyMatch(name.asMatchPredicate());
     }
 
-    boolean isIndented() {
+    public boolean isIndented() {
         return space.endsWith("    ");
     }
 
     /** Returns whether this is the rest of the line above it, which was wrapped or has a line break. */
-    boolean continues(ExportLine above) {
+    public boolean continues(ExportLine above) {
         int length = above.text.length();
         return formatting.continued || (!afterGap && length >= MIN_WRAPPED_LENGTH && length <= MAX_WRAPPED_LENGTH);
     }
 
     /** Returns the line as the file has it. */
-    String withLabel() {
+    public String withLabel() {
         return label + text;
     }
 
     /** Returns the line without its label. It may be empty. */
-    ExportLine value() {
+    public ExportLine value() {
         return from(ExportLines.labelEnd(text));
     }
 
     /** Returns the rest of the line after an offset. It may be empty. */
-    ExportLine from(int offset) {
+    public ExportLine from(int offset) {
         String rest = ParagraphSplitter.trim(text.substring(offset));
         Paragraph place = new Paragraph(range.index(), range.block(), range.end() - rest.length(), range.end());
         String before = label + text.substring(0, text.length() - rest.length());

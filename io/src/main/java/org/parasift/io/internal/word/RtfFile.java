@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import com.rtfparserkit.parser.RtfListenerAdaptor;
 import com.rtfparserkit.parser.raw.RawRtfParser;
@@ -14,7 +14,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import org.parasift.io.internal.binary.RtfGroup.Destination;
+import org.parasift.io.internal.binary.RowSource;
+import org.parasift.io.internal.word.RtfGroup.Destination;
 
 /*
  * RTF Parser Kit's raw parser supplies the groups, control words and bytes. Its standard parser, which also decodes

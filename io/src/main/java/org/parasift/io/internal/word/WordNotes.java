@@ -1,4 +1,4 @@
-package org.parasift.io.internal.binary;
+package org.parasift.io.internal.word;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.xml.stream.XMLStreamException;
+import org.parasift.io.internal.binary.OfficePackage;
+import org.parasift.io.internal.binary.OfficePart;
 
 /** The footnotes and endnotes of a Word file (ECMA-376, 17.11), which are stored apart from their references. */
 final class WordNotes {

@@ -1,4 +1,4 @@
-package org.parasift.io.internal.press;
+package org.parasift.io.internal.press.article;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
