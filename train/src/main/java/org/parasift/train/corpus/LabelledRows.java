@@ -17,8 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.io.internal.data.Ambiguity;
+import org.parasift.io.internal.data.ArticleNames;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
@@ -126,6 +128,7 @@ final class LabelledRows {
                 false,
                 false,
                 1,
+                false,
                 false);
         try (DataReader reader = DataReaders.open(in, how, options.isJson())) {
             all.read(reader);
@@ -220,7 +223,7 @@ final class LabelledRows {
     private void keepSeparate(Ambiguity shared, List<String> labels) {
         LabelSpellings cleaning = new LabelSpellings(CLEANING);
         boolean teachesCleaning = labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
-        if (shared.isUnclearWhichRows() || (shared.ofSingleLines() && teachesCleaning)) {
+        if (shared.isUnclearWhichRows() || (shared.mayBeParagraphs() && teachesCleaning)) {
             throw shared.refusal();
         }
         String column = quote(shared.column());
@@ -274,6 +277,22 @@ final class LabelledRows {
                         add(record, article.article(), paragraph, metadata.apply(article.article(), record)) ? 1 : 0;
             }
         }
+        groupSplitArticles(articles);
+    }
+
+    /** Keeps the articles that have the same name in the file in one fold. */
+    private void groupSplitArticles(List<Paragraphs> articles) {
+        Set<String> split = articles.stream()
+                .map(Paragraphs::article)
+                .filter(name -> !name.equals(ArticleNames.original(name)))
+                .map(ArticleNames::original)
+                .collect(Collectors.toSet());
+        if (!split.isEmpty()) {
+            rows.replaceAll(row -> {
+                String name = ArticleNames.original(row.article());
+                return split.contains(name) ? row.inGroup(name) : row;
+            });
+        }
     }
 
     /** Adds the rows as standalone texts, in file order. */
@@ -291,7 +310,7 @@ final class LabelledRows {
                     Integer.toString(rows.size() + 1),
                     0,
                     metadata.apply(row.getKey(), row.getValue()))) {
-                names.add(row.getKey());
+                names.add(ArticleNames.original(row.getKey()));
             }
         }
         notices.add(cause + ", so the rows of an article are read as separate texts, " + group(names), file);

@@ -23,12 +23,27 @@ class ColumnsOfIdsTest {
     private static final CorpusOptions OPTIONS = CorpusOptions.of(CsvColumns.USUAL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"url", "id", "title", "story_id"})
+    @ValueSource(strings = {"url", "id", "title", "story_id", "article_id"})
     void reviewsOfOneProductAreSeparateTextsInOneFold(String column) throws IOException {
         Corpus corpus = read(column + ",label,text", row -> name(row) + "," + label(row) + "," + text(row));
 
         assertGrouped(corpus, "");
         assertThat(corpus.warnings()).singleElement().asString().contains("'" + column + "'", "and held out together");
+    }
+
+    @Test
+    void soAreTextsWithTheirOwnTitles() throws IOException {
+        assertGrouped(
+                read("article_id,title,label,text", row -> name(row) + ",t" + row + "," + label(row) + "," + text(row)),
+                "");
+    }
+
+    @Test
+    void theRunsOfOneArticleIdShareAFold() throws IOException {
+        Corpus corpus = read("article_id,label,text", row -> name(row / 3) + "," + label(row) + "," + text(row));
+
+        assertThat(corpus.articles()).hasSize(2 * NAMES);
+        assertThat(Split.of(corpus, 1).groups()).isEqualTo(NAMES);
     }
 
     @Test

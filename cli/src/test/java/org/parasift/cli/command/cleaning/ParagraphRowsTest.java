@@ -18,11 +18,11 @@ class ParagraphRowsTest {
 
     /** Two interleaved articles. */
     private static final String ROWS = """
-            {"article":"a1", "n":1.50, "data":{"text":"Ceasefire talks resume in Geneva"}}
-            {"article":"a2", "n":2, "data":{"text":"Kenya and Somalia reopen their border"}}
-            {"article":"a1", "n":3, "data":{"text":"Negotiators from both governments met on Monday to discuss a ceasefire."}}
-            {"article":"a1", "n":4, "data":{"text":"Sign up for our newsletter"}}
-            {"article":"a2", "n":5, "data":{"text":"The two presidents said that troops would leave the crossing."}}
+            {"article":"a1", "paragraph":0, "n":1.50, "data":{"text":"Ceasefire talks resume in Geneva"}}
+            {"article":"a2", "paragraph":0, "n":2, "data":{"text":"Kenya and Somalia reopen their border"}}
+            {"article":"a1", "paragraph":1, "n":3, "data":{"text":"Negotiators from both governments met on Monday to discuss a ceasefire."}}
+            {"article":"a1", "paragraph":2, "n":4, "data":{"text":"Sign up for our newsletter"}}
+            {"article":"a2", "paragraph":1, "n":5, "data":{"text":"The two presidents said that troops would leave the crossing."}}
             """;
 
     @TempDir
@@ -97,7 +97,7 @@ class ParagraphRowsTest {
 
     @Test
     void ambiguousRowsAreNotCleanedWithoutTheOption() {
-        String rows = ROWS.replace("\"article\"", "\"url\"");
+        String rows = asUnnumberedUrls(ROWS);
         Run refused = Run.in(root, rows, "clean", "-");
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.out()).doesNotContain("Geneva");
@@ -105,6 +105,21 @@ class ParagraphRowsTest {
         assertThat(Run.in(root, rows, "clean", "-", "--article-column", "url")
                         .succeeded()
                         .out())
-                .isEqualTo(Run.in(root, ROWS, "clean", "-").out().replace("\"article\"", "\"url\""));
+                .isEqualTo(asUnnumberedUrls(Run.in(root, ROWS, "clean", "-").out()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url", "title"})
+    void rowsThatDifferAreJoinedOnlyIfTheUserNamesTheirArticle(String field) {
+        String rows = ROWS.replaceAll("\"n\":([0-9.]+)", "\"" + field + "\":\"$1\"");
+        Run apart = Run.in(root, rows, "clean", "-", "--any-topic").succeeded();
+        assertThat(apart.out()).doesNotContain("\"id\": \"a2\"");
+        assertThat(apart.err()).contains("differ in '" + field + "'", "--article-column 'article' joins them");
+        Run joined = Run.in(root, rows, "clean", "-", "--any-topic", "--article-column", "article");
+        assertThat(joined.succeeded().out().lines().toList().get(4)).contains("\"id\": \"a2\", \"status\": \"ok\"");
+    }
+
+    private static String asUnnumberedUrls(String rows) {
+        return rows.replace("\"article\"", "\"url\"").replaceAll("\"paragraph\":., ", "");
     }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a file's records are paragraphs of articles or separate texts, for every format and command. Not thread-safe.
+ * Decides whether a file's records are paragraphs or separate texts, for every format and command. Not thread-safe.
  *
- * <pre>
- * article, paragraph             paragraphs; the first record decides
- * article or doc_id, no number   paragraphs if the names recur and the texts are short lines
- * url or title, and position     the same, if each name counts its positions from the start
- * url, title or id, no number    separate texts; refused if most rows are short lines that share a name
- * </pre>
+ * <ol>
+ *   <li>Rows that name the same article are joined: by their paragraph numbers, or else if they are adjacent short lines with an
+ *       article id.
+ *   <li>Rows with different URLs or titles are never joined.
+ *   <li>If most rows share a name but cannot be joined, the user is asked. Naming the article column joins them in any case.
+ * </ol>
  *
  * <p>The decision depends only on the first records, and never on when they arrive. Only records that may still become paragraphs
  * {@linkplain #isPending must be held}, so a client that sends a URL or an id gets each answer at once.
@@ -27,8 +27,15 @@ final class ArticleFields {
 
     private static final int SAMPLE_CHARS = 1 << 20;
 
+    /** More rows than wait for the rest of their articles at any time. */
+    private static final long REMEMBERED_ROWS =
+            Math.min(100_000, Runtime.getRuntime().maxMemory() / 6000);
+
     /** A longer line is more likely an article that has lost its line breaks. */
     private static final int LONGEST_PARAGRAPH = 1000;
+
+    /** Few articles have so many paragraphs. */
+    private static final int MOST_PARAGRAPHS = 200;
 
     /** A longer value in a column named {@code paragraph} is a text. */
     private static final int LONGEST_NUMBER = 40;
@@ -36,25 +43,13 @@ final class ArticleFields {
     /** Up to this fraction of repeats, names identify records, and some were collected twice. */
     private static final double FEW_REPEATS = 0.05;
 
-    /** From this fraction of repeats, a generic number may count paragraphs. */
-    private static final double MANY_REPEATS = 0.2;
+    /** Column names that refer to one article. Whole articles can share the others, such as a title or a {@code story_id}. */
+    private static final Pattern ARTICLE_ID = Pattern.compile("(?:article|doc)(?!.*(?:url|link|uri|title|headline)).*");
 
-    /** From this fraction of repeats, duplicates no longer explain them. */
-    private static final double MOSTLY_REPEATS = 0.5;
-
-    /** From this fraction, nor do the ranks in a list of links. */
-    private static final double REPEATS_BEYOND_RANKS = 0.6;
-
-    /** From this fraction, hundreds of rows share a value, which is then their site or source. */
-    private static final double TOO_MANY_REPEATS = 0.995;
+    /** Column names for the page of a result list, on which a position is that of an article. */
+    private static final Pattern LIST_PAGE = Pattern.compile("page(?:number|no|nr|num|index|idx|position|pos|order)");
 
     private static final Pattern TITLE = Pattern.compile(".*(?:title|headline)");
-
-    private static final Pattern LINK = Pattern.compile(".*(?:url|link|uri|title|headline)");
-
-    /** Column names that refer to one article. Whole articles can share the others, such as a title or a {@code story_id}. */
-    private static final Pattern ARTICLE_NAME =
-            Pattern.compile("(?:article|doc)(?!.*(?:url|link|uri|title|headline)).*");
 
     private enum State {
         /** No record has been usable so far. */
@@ -72,14 +67,19 @@ final class ArticleFields {
     private final RecordOptions options;
     private final FieldNames fields;
     private final Notices notices;
+    private final boolean isLabelled;
+    private final ArticleNames joined;
     private final Map<Field, String> names = new EnumMap<>(Field.class);
-    private final RepeatedNames articles;
-    private final RepeatedNames ids;
+    private SharedNames articles;
+    private final SharedNames ids;
     private State state = State.UNKNOWN;
     private Optional<Ambiguity> ambiguity = Optional.empty();
 
+    /** Whether there is a number that is known to count paragraphs. */
+    private boolean isNumbered;
+
     /** Whether there is a number that may as well be a rank or row number, as {@code position} often is. */
-    private boolean hasGenericNumber;
+    private boolean hasPosition;
 
     private long rows;
     private long chars;
@@ -87,12 +87,26 @@ final class ArticleFields {
     private long shortLines;
 
     ArticleFields(RecordOptions options, Notices notices) {
+        this(options, notices, new ArticleNames(isLabelled(options) ? Integer.MAX_VALUE : REMEMBERED_ROWS));
+    }
+
+    private ArticleFields(RecordOptions options, Notices notices, ArticleNames joined) {
         this.options = options;
         this.fields = options.fields();
         this.notices = notices;
-        // Labelled near-copies must not end up in different folds unnoticed.
-        this.articles = new RepeatedNames(!isLabelled());
-        this.ids = new RepeatedNames(!isLabelled());
+        this.isLabelled = isLabelled(options);
+        this.joined = joined;
+        this.articles = new SharedNames(false, isLabelled);
+        this.ids = new SharedNames(false, isLabelled);
+    }
+
+    private static boolean isLabelled(RecordOptions options) {
+        return options.fields().isWanted(Field.LABEL);
+    }
+
+    /** Starts the decision for a sheet, whose articles may continue those of the sheets before it. */
+    ArticleFields forSheet(RecordOptions sheet) {
+        return new ArticleFields(sheet, notices, joined);
     }
 
     /**
@@ -100,82 +114,69 @@ final class ArticleFields {
      *
      * @throws MalformedDataException if the record completes a sample that is ambiguous
      */
-    void see(Map<Field, String> fileNames, DataRecord record) {
-        if (state == State.UNKNOWN && isUsable(fileNames, record)) {
-            names.putAll(fileNames);
-            begin(record);
-        }
-        if (isSampling()) {
-            count(record);
-            if (rows >= SAMPLE_ROWS || chars > SAMPLE_CHARS) {
-                closeSample();
-            }
-        }
-    }
-
-    /** A blank or broken row may lack the number that the other rows have. */
-    private boolean isUsable(Map<Field, String> fileNames, DataRecord record) {
-        return fileNames.containsKey(Field.PARAGRAPH)
+    void see(Map<Field, String> fileNames, DataRecord record, Optional<TableRow> row) {
+        // A blank or broken row may lack the number that the other rows have.
+        boolean isUsable = fileNames.containsKey(Field.PARAGRAPH)
                 ? record.value(Field.PARAGRAPH).isPresent()
                 : record.wrong().isEmpty();
-    }
-
-    private void begin(DataRecord first) {
-        boolean isEnabled = fields.isWanted(Field.ARTICLE) && !fields.isAbsent(Field.ARTICLE) && !options.apart();
-        if (!isEnabled || !names.containsKey(Field.ARTICLE)) {
-            enter(isEnabled && names.containsKey(Field.ID) ? State.WATCHED : State.SEPARATE);
+        if (state == State.UNKNOWN && isUsable) {
+            names.putAll(fileNames);
+            enter(begin(record));
+        }
+        if (!isSampling()) {
             return;
         }
-        boolean isNumbered = hasNumber(first);
-        hasGenericNumber = isNumbered
-                && !isRequested()
-                && !fields.isNamed(Field.PARAGRAPH)
-                && FieldNames.isGeneric(name(Field.PARAGRAPH));
-        if (isNumbered && !hasGenericNumber) {
-            enter(State.NUMBERED);
-            return;
-        }
-        String text = first.text(Field.TEXT).strip();
-        boolean mayBeParagraph = isLabelled() || (hasGenericNumber ? isSingleLine(text) : isShortLine(text));
-        boolean mayJoin = isRequested() || (mayBeParagraph && (hasGenericNumber || namesOneArticle()));
-        enter(mayJoin ? State.PENDING : State.WATCHED);
-    }
-
-    /** An alternative name counts only if the first record has a number in it. */
-    private boolean hasNumber(DataRecord first) {
-        if (!names.containsKey(Field.PARAGRAPH)) {
-            return false;
-        }
-        String value = first.text(Field.PARAGRAPH);
-        if (fields.isNamed(Field.PARAGRAPH)) {
-            return true;
-        }
-        boolean isExact = fields.notice(Field.PARAGRAPH, name(Field.PARAGRAPH)).isEmpty();
-        return isExact ? value.length() <= LONGEST_NUMBER : ArticleRows.number(value) >= 0;
-    }
-
-    private void count(DataRecord record) {
         String text = record.text(Field.TEXT).strip();
         rows++;
         chars += text.length();
         singleLines += isSingleLine(text) ? 1 : 0;
         shortLines += isShortLine(text) ? 1 : 0;
         if (!text.isEmpty() || isRequested()) {
-            articles.add(record.text(Field.ARTICLE), record);
-            ids.add(record.text(Field.ID), record);
+            PageIdentity page = page(record, row);
+            articles.add(record.text(Field.ARTICLE), page, record);
+            ids.add(record.text(Field.ID), page, record);
         }
+        if (rows >= SAMPLE_ROWS || chars > SAMPLE_CHARS) {
+            closeSample();
+        }
+    }
+
+    /** Returns the state that the first record calls for. */
+    private State begin(DataRecord first) {
+        boolean isEnabled = fields.isWanted(Field.ARTICLE) && !fields.isAbsent(Field.ARTICLE) && !options.apart();
+        if (!isEnabled || !names.containsKey(Field.ARTICLE)) {
+            return isEnabled && names.containsKey(Field.ID) ? State.WATCHED : State.SEPARATE;
+        }
+        boolean hasNumber = names.containsKey(Field.PARAGRAPH) && isNumber(first.text(Field.PARAGRAPH));
+        isNumbered = hasNumber
+                && (isRequested() || fields.isNamed(Field.PARAGRAPH) || !FieldNames.isGeneric(name(Field.PARAGRAPH)));
+        hasPosition = hasNumber && !isNumbered && !isNamedLike(LIST_PAGE);
+        articles = new SharedNames(isArticleId(), isLabelled);
+        String text = first.text(Field.TEXT).strip();
+        boolean mayJoin = (hasPosition && (isLabelled || isSingleLine(text)))
+                || (isArticleId() && (isLabelled || isShortLine(text)));
+        return isNumbered || isRequested() || mayJoin ? State.PENDING : State.WATCHED;
+    }
+
+    /** A column with an alternative name counts only if it has a number. */
+    private boolean isNumber(String value) {
+        boolean isExact = fields.notice(Field.PARAGRAPH, name(Field.PARAGRAPH)).isEmpty();
+        return fields.isNamed(Field.PARAGRAPH)
+                || (isExact ? value.length() <= LONGEST_NUMBER : ArticleRows.number(value) >= 0);
     }
 
     /** Decides from the records so far, although more follow. Labelled data may be shuffled, so it is watched to its end. */
     void closeSample() {
         // The rows of the articles that the user asked for may lie far apart.
-        boolean mayRecurLater = isPending() && isRequested() && !articles.anyRecurs() && !articles.hasGaps();
-        if (mayRecurLater && hasMostly(shortLines) && !isLabelled()) {
+        boolean mayRecurLater = isPending() && layout() == State.SEPARATE;
+        if (isLabelled) {
+            if (isPending() && !mayRecurLater) {
+                enter(layout());
+            }
+        } else if (mayRecurLater && hasMostly(shortLines)) {
             enter(State.IN_FILE_ORDER);
-        } else if (!isLabelled()) {
+        } else {
             end();
-        } else if (isPending() && !mayRecurLater) {
-            enter(layout());
         }
     }
 
@@ -189,78 +190,94 @@ final class ArticleFields {
             enter(layout());
         }
         if (state == State.WATCHED) {
-            ambiguity = ambiguousField()
-                    .map(field -> new Ambiguity(
-                            field, name(field), hasMostly(singleLines), resemblesParagraphs(), ambiguous(field)));
-            state = ambiguity.isPresent() && options.refusesAmbiguous() ? State.AMBIGUOUS : State.SEPARATE;
-            if (state == State.AMBIGUOUS) {
+            boolean isRefused = seemsAmbiguous();
+            ambiguity = findAmbiguity();
+            state = isRefused ? State.AMBIGUOUS : State.SEPARATE;
+            if (isRefused) {
                 throw ambiguity.orElseThrow().refusal();
+            }
+            if (!isLabelled && options.refusesAmbiguous() && ambiguity.isPresent()) {
+                warn(
+                        articles.conflict
+                                .map(column -> "differ in " + quote(column))
+                                .orElse("may be separate texts"),
+                        options.name());
             }
         }
     }
 
     /** Returns the state that the sample calls for. */
     private State layout() {
+        if (isNumbered) {
+            return 2 * articles.agreeing >= articles.shared ? State.NUMBERED : State.WATCHED;
+        }
         if (isRequested()) {
-            return articles.anyRecurs() || articles.hasGaps() ? State.IN_FILE_ORDER : State.SEPARATE;
+            boolean recurs = articles.shared + articles.copies > 0 || (articles.rows > 0 && articles.unnamed > 0);
+            return recurs ? State.IN_FILE_ORDER : State.SEPARATE;
         }
-        if (hasGenericNumber) {
-            boolean recurs = articles.fraction() >= MANY_REPEATS || articles.isSparse();
-            boolean counts = namesOneArticle() || (articles.isNumbered() && (!mayBeRank() || articles.startsAgain()));
-            return recurs && counts && hasMostly(singleLines) ? State.NUMBERED : State.WATCHED;
+        boolean counts = articles.areNumbered() || (isArticleId() && articles.isMost(articles.agreeing));
+        if (hasPosition && counts && hasMostly(singleLines)) {
+            return State.NUMBERED;
         }
-        boolean isClear = !articles.hasOnlyCategories() && !articles.hasGaps();
-        return isClear && resemblesParagraphs() ? State.IN_FILE_ORDER : State.WATCHED;
+        boolean comeInRuns = isSome(articles.adjacent) && 2 * articles.adjacent > articles.agreeing;
+        return isArticleId() && comeInRuns && hasMostly(shortLines) && !isUnclearWhichRows()
+                ? State.IN_FILE_ORDER
+                : State.WATCHED;
     }
 
-    private boolean resemblesParagraphs() {
-        boolean recurs = articles.fraction() > (hasGenericNumber ? MANY_REPEATS : FEW_REPEATS) || articles.isSparse();
-        return namesOneArticle() && recurs && hasMostly(shortLines);
+    private boolean isUnclearWhichRows() {
+        return articles.hasOnlyWords || articles.unnamed > 0;
     }
 
-    /** Returns the field by which the records so far may or may not be paragraphs, if any. */
-    private Optional<Field> ambiguousField() {
-        // Long lines with one article's name may be its sections, or its versions. Texts of several lines
-        // have their own context, so for them only the folds are at stake.
-        boolean mayBeSections = namesOneArticle() && (isLabelled() || hasMostly(singleLines));
-        boolean mayBeParts = hasMostly(shortLines) || mayBeSections;
-        if (resemblesParagraphs() || (mayBeParts && mostlyRecur(articles) && !isPlaceholderTitle())) {
-            return Optional.of(Field.ARTICLE);
+    private Optional<Ambiguity> findAmbiguity() {
+        return ambiguity(Field.ARTICLE, articles, isArticleId()).or(() -> ambiguity(Field.ID, ids, false));
+    }
+
+    private Optional<Ambiguity> ambiguity(Field field, SharedNames values, boolean isId) {
+        // Long lines with one article's id may be its sections. Texts of several lines have their own context.
+        boolean mayBeParts = isId ? hasMostly(singleLines) : hasMostly(shortLines) && !isSource(field, values);
+        // Search results and front pages list a URL at several positions.
+        boolean mayBeParagraphs = mayBeParts && values.isMost(hasPosition && !isId ? values.adjacent : values.agreeing);
+        boolean isNotable = isId
+                ? isSome(values.shared) && (isLabelled || hasMostly(shortLines))
+                : isLabelled && mayBeParts && values.isMost(values.shared);
+        if (!mayBeParagraphs && !isNotable) {
+            return Optional.empty();
         }
-        return Optional.of(Field.ID).filter(id -> hasMostly(shortLines) && mostlyRecur(ids));
-    }
-
-    private boolean mostlyRecur(RepeatedNames values) {
-        double least = mayBeRank() ? REPEATS_BEYOND_RANKS : MOSTLY_REPEATS;
-        boolean recur = values.fraction() >= least && values.fraction() < TOO_MANY_REPEATS && values.repeats() > 1;
-        return recur && !values.hasOnlyCategories();
-    }
-
-    /** Search results and front pages list an article at several positions. */
-    private boolean mayBeRank() {
-        return hasGenericNumber
-                && LINK.matcher(FieldNames.plain(name(Field.ARTICLE))).matches();
-    }
-
-    private boolean isPlaceholderTitle() {
-        return articles.isConstant()
-                && TITLE.matcher(FieldNames.plain(name(Field.ARTICLE))).matches();
-    }
-
-    private MalformedDataException ambiguous(Field field) {
-        RepeatedNames values = field == Field.ID ? ids : articles;
         String column = quote(name(field));
-        String found = values.example().isEmpty()
+        String found = values.example.isEmpty()
                 ? "rows with and without a value in " + column
-                : "rows that share a value in " + column + ", such as " + quote(values.example());
-        String option = Field.ARTICLE.option();
-        // The default name is no request by itself, if the table has a number that is of no use.
-        boolean needsOrder = name(field).equals(Field.ARTICLE.usual()) && names.containsKey(Field.PARAGRAPH);
-        String joining = option + " " + column + (needsOrder ? " " + Field.PARAGRAPH.option() + " \"\"" : "");
-        return new MalformedDataException(
-                values.line(),
+                : "rows that share a value in " + column + ", such as " + quote(values.example);
+        MalformedDataException refusal = new MalformedDataException(
+                values.exampleLine,
                 found + ", may be paragraphs of one article or separate texts",
-                joining + " to join them, or " + option + " \"\" to keep them separate");
+                option(values.conflict.filter(_ -> !isId).orElse(name(field)))
+                        + " to join them, or --article-column \"\" to keep them separate");
+        boolean isUnclear = isId && mayBeParagraphs && hasMostly(shortLines) && isUnclearWhichRows();
+        return Optional.of(new Ambiguity(field, name(field), mayBeParagraphs, isUnclear, refusal));
+    }
+
+    /** Returns whether a name is that of a site or a placeholder, because hundreds of rows have it, or it is the only title. */
+    private boolean isSource(Field field, SharedNames values) {
+        boolean isOnlyTitle = field == Field.ARTICLE && values.names() == 1 && isNamedLike(TITLE);
+        return isOnlyTitle || values.rows >= (long) MOST_PARAGRAPHS * values.names();
+    }
+
+    /** Returns the options that join the rows with the same value in a column. */
+    private String option(String column) {
+        // For labelled data, the default name is a request only if the numbers are ignored.
+        boolean needsOrder = column.equals(Field.ARTICLE.usual())
+                && names.containsKey(Field.PARAGRAPH)
+                && (isLabelled || !isNumbered);
+        return "--article-column " + quote(column) + (needsOrder ? " --paragraph-column \"\"" : "");
+    }
+
+    private void warn(String cause, String place) {
+        String column = name(Field.ARTICLE);
+        notices.add(
+                "rows that share a value in " + quote(column) + " but " + cause + " are not joined (" + option(column)
+                        + " joins them)",
+                place);
     }
 
     /** Changes the state, and reports the alternative names that it makes final. */
@@ -270,7 +287,7 @@ final class ArticleFields {
         List<Field> used = switch (next) {
             case NUMBERED -> List.of(Field.ARTICLE, Field.PARAGRAPH);
             case IN_FILE_ORDER -> List.of(Field.ARTICLE);
-            case WATCHED, SEPARATE -> isLabelled() ? List.of() : List.of(Field.ID);
+            case WATCHED, SEPARATE -> isLabelled ? List.of() : List.of(Field.ID);
             case UNKNOWN, PENDING, AMBIGUOUS -> List.of();
         };
         for (Field field : used) {
@@ -280,21 +297,43 @@ final class ArticleFields {
         }
     }
 
+    /** Returns a paragraph with the article and position that {@link ArticleRows} needs, and any other record as it is. */
+    DataRecord place(DataRecord record, Optional<TableRow> row) {
+        if (!inArticles()) {
+            return record;
+        }
+        boolean byNumber = state == State.NUMBERED;
+        return joined.assign(
+                record,
+                page(record, row),
+                byNumber,
+                !byNumber && !isRequested(),
+                cause -> warn(cause, options.place(record.line())));
+    }
+
+    private PageIdentity page(DataRecord record, Optional<TableRow> row) {
+        return isRequested() ? PageIdentity.NONE : PageIdentity.of(row, record.json());
+    }
+
     /** Returns whether the user said that rows are paragraphs, by naming their article or asking for file order. */
     private boolean isRequested() {
-        return fields.isNamed(Field.ARTICLE) || fields.isAbsent(Field.PARAGRAPH);
+        return options.namesArticle() || fields.isNamed(Field.ARTICLE) || fields.isAbsent(Field.PARAGRAPH);
     }
 
-    private boolean namesOneArticle() {
-        return ARTICLE_NAME.matcher(FieldNames.plain(name(Field.ARTICLE))).matches();
+    private boolean isArticleId() {
+        return isNumbered || isNamedLike(ARTICLE_ID);
     }
 
-    private boolean isLabelled() {
-        return fields.isWanted(Field.LABEL);
+    private boolean isNamedLike(Pattern pattern) {
+        return pattern.matcher(FieldNames.plain(name(Field.ARTICLE))).matches();
     }
 
     private String name(Field field) {
         return names.getOrDefault(field, "");
+    }
+
+    private boolean isSome(long count) {
+        return count > FEW_REPEATS * articles.rows;
     }
 
     private boolean hasMostly(long count) {
@@ -323,7 +362,7 @@ final class ArticleFields {
     boolean seemsAmbiguous() {
         return state == State.WATCHED
                 && options.refusesAmbiguous()
-                && ambiguousField().isPresent();
+                && findAmbiguity().filter(Ambiguity::mayBeParagraphs).isPresent();
     }
 
     /** Returns what the decision left unclear, if anything. */
@@ -347,16 +386,5 @@ final class ArticleFields {
     /** Returns whether the records are paragraphs. */
     boolean inArticles() {
         return state == State.NUMBERED || state == State.IN_FILE_ORDER;
-    }
-
-    /** Returns a record with the position that {@link ArticleRows} needs, if the file gives none. */
-    DataRecord withPosition(DataRecord record) {
-        if (state != State.IN_FILE_ORDER) {
-            return record;
-        }
-        Map<Field, String> values = new EnumMap<>(Field.class);
-        values.putAll(record.values());
-        values.put(Field.PARAGRAPH, ArticleRows.NEXT);
-        return new DataRecord(record.line(), record.number(), values, record.wrong(), record.json(), record.source());
     }
 }

@@ -36,7 +36,6 @@ public final class ArticleRows {
     private boolean startsAnew;
     private int highest = -1;
     private int following;
-    private String last = "";
 
     /**
      * Creates an empty buffer.
@@ -109,13 +108,9 @@ public final class ArticleRows {
         }
     }
 
-    /** Adds a row. An invalid row fails its article, or the previous row's article if it names none. */
+    /** Adds a row that {@link ArticleNames} has named. An invalid row fails its article. */
     public void add(DataRecord row) {
-        // Sheets typed by hand name an article in its first row only.
-        String named = row.text(Field.ARTICLE);
-        String article = named.isBlank() ? last : named;
-        last = article;
-        Rows rows = articles.computeIfAbsent(article, name -> new Rows(name, row.line()));
+        Rows rows = articles.computeIfAbsent(row.text(Field.ARTICLE), name -> new Rows(name, row.line()));
         int length = row.text(Field.TEXT).length() + OVERHEAD;
         String position = row.text(Field.PARAGRAPH);
         int number = position.equals(NEXT) ? rows.paragraphs.size() : number(position);

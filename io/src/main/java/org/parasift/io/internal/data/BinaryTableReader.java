@@ -201,7 +201,7 @@ final class BinaryTableReader extends DataReader {
                     ? new TableColumns(names, belowTitle, own, notices)
                     : TableColumns.numbered(names.size(), firstRows, own, notices);
             this.header = new TableRow.Header(names, columns.text(), ',', "\n", "");
-            this.layout = new ArticleFields(own, notices);
+            this.layout = articles.forSheet(own);
             this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);
         }
 

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
  * @param columns whether table rows keep all their columns, as a JSON object
  * @param firstLine the number of the first line, which is greater than 1 for part of a file
  * @param refusesAmbiguous whether records that may or may not be paragraphs are refused, instead of staying separate
+ * @param namesArticle whether the user named the article column, even if by its default name
  */
 public record RecordOptions(
         String name,
@@ -28,7 +29,8 @@ public record RecordOptions(
         boolean apart,
         boolean columns,
         long firstLine,
-        boolean refusesAmbiguous) {
+        boolean refusesAmbiguous,
+        boolean namesArticle) {
     /** Creates options that refuse ambiguous records. */
     public RecordOptions(
             String name,
@@ -40,7 +42,7 @@ public record RecordOptions(
             boolean apart,
             boolean columns,
             long firstLine) {
-        this(name, fields, encoding, lenient, largest, markup, apart, columns, firstLine, true);
+        this(name, fields, encoding, lenient, largest, markup, apart, columns, firstLine, true, false);
     }
 
     /** Creates options for a whole file that join paragraphs and do not convert HTML. */
@@ -50,7 +52,17 @@ public record RecordOptions(
 
     RecordOptions withName(String newName) {
         return new RecordOptions(
-                newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine, refusesAmbiguous);
+                newName,
+                fields,
+                encoding,
+                lenient,
+                largest,
+                markup,
+                apart,
+                columns,
+                firstLine,
+                refusesAmbiguous,
+                namesArticle);
     }
 
     /** Locates a line for messages. */

@@ -62,7 +62,7 @@ final class RowSampler {
             readAhead(entry.size());
         }
         row = entry.row;
-        return articles.withPosition(entry.record);
+        return articles.place(entry.record, entry.row);
     }
 
     /** Returns the row of the record last returned. */
@@ -74,7 +74,7 @@ final class RowSampler {
         if (entry == null) {
             articles.end();
         } else {
-            articles.see(names, entry.record);
+            articles.see(names, entry.record, entry.row);
         }
         return entry;
     }

@@ -68,7 +68,8 @@ public final class ReadSettings implements Serializable {
                 apart,
                 columns(),
                 firstLine(),
-                !flags.contains(Flag.AMBIGUOUS_ROWS));
+                !flags.contains(Flag.AMBIGUOUS_ROWS),
+                isGiven(Field.ARTICLE));
     }
 
     /** Returns whether a program has named a column, even by its default name, so that the values cannot overrule it. */

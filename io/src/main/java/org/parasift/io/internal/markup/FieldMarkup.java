@@ -30,7 +30,8 @@ public final class FieldMarkup implements UnaryOperator<String> {
                 options.apart(),
                 options.columns(),
                 options.firstLine(),
-                options.refusesAmbiguous());
+                options.refusesAmbiguous(),
+                options.namesArticle());
     }
 
     @Override

@@ -37,7 +37,6 @@ final class ContextBuffer {
     /** The rows of each unfinished article, in file order. */
     private final Map<String, List<Slot>> unfinished = new HashMap<>();
 
-    private String lastArticle = "";
     private long size;
 
     private static final class Slot {
@@ -70,8 +69,9 @@ final class ContextBuffer {
         if (reader.inArticles() && !record.text(Field.PARAGRAPH).isBlank()) {
             slot.waits = true;
             articles.add(record);
-            lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
-            unfinished.computeIfAbsent(lastArticle, name -> new ArrayList<>()).add(slot);
+            unfinished
+                    .computeIfAbsent(record.text(Field.ARTICLE), name -> new ArrayList<>())
+                    .add(slot);
         }
     }
 

@@ -69,7 +69,6 @@ final class Records extends DocumentReader {
 
     private long heldBytes;
     private long position;
-    private String lastArticle = "";
 
     /** Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}. */
     Records(
@@ -125,7 +124,6 @@ final class Records extends DocumentReader {
         if (position > 0) {
             articles = emptyArticles(options);
             position = 0;
-            lastArticle = "";
         }
         InputDocument next = waiting;
         waiting = null;
@@ -160,9 +158,8 @@ final class Records extends DocumentReader {
     }
 
     private void hold(DataRecord record) {
-        lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
         reader.row().or(() -> brokenLine(record)).ifPresent(row -> {
-            heldRows.computeIfAbsent(lastArticle, key -> new ArrayList<>())
+            heldRows.computeIfAbsent(record.text(Field.ARTICLE), key -> new ArrayList<>())
                     .add(new HeldRow(record, row.at(position++)));
             heldSources.add(row.source());
             heldBytes += row.size();

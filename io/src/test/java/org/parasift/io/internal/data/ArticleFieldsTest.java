@@ -36,7 +36,20 @@ class ArticleFieldsTest {
                 "id,text/a,x/b,y => x y",
                 "article_id,paragraph_id,text/a,f03a9c2e1,x/a,09b1c3aa2,y => a[x y]",
                 "index,article_id,text/0,a,x/1,a,y => a[x y]",
-                "article,text/a1,x/a2,z/a1,y => a1[x y] a2[z]",
+                "article,text/a1,x/a2,z/a1,y => x z y",
+                "doc_id,text/7,x/7,y/8,z/8,w/7,v => 7[x y] 8[z w] 7#row5[v]",
+                "page_number,position,url,text/1,1,u,x/1,2,v,y/2,1,w,z/2,2,t,s => x y z s",
+                "page_num,title,text/1,s,x/1,t,y/1,u,z => x y z",
+                "article_id,url,text/1,u,x/2,v,y/1,w,z/2,t,s => x y z s",
+                "article_id,url,text/1,u,x/1,u,y/1,v,z/1,v,w => 1[x y] 1#row3[z w]",
+                "article,paragraph,url,text/a,0,u,x/a,0,v,z/a,1,u,y/a,1,v,w => a[x y] a#row2[z w]",
+                "article,paragraph,url,title,text/a,0,u,t,x/,1,,,y/a,2,NA,t,z/b,0,v,s,w => a[x y z] b[w]",
+                "article,paragraph,text/a,0,x/NA,1,y/b,0,z/NA,1,w => a[x y] b[z w]",
+                "article,paragraph,url,text/a,0,u#p1,x/a,1,u#p2,y => a[x y]",
+                "article,paragraph,url,text/a,0,u#!1,x/a,0,u#!2,y => x y",
+                "article,paragraph,image_url,text/a,0,u,x/a,1,v,y => a[x y]",
+                "article,paragraph,title,text/a,0,s,x/a,1,s,y/a,2,t,z"
+                        + " => a!paragraph 2 of article 'a' has another 'title' than the one before",
                 "doc_id,text/7,x/7,y/8,z => 7[x y] 8[z]",
                 "doc_id,text/7,x/8,y/9,z => x y z",
                 "doc_id,text/7,x/7,x/8,z => x x z",
@@ -88,11 +101,15 @@ class ArticleFieldsTest {
                 "url,text/u,x/u,y/u,z => url",
                 "title,text/s,x/s,y/t,z/t,w => title",
                 "title,text/市议会批准新桥预算,x/市议会批准新桥预算,y/港口重新开放,z/港口重新开放,w => title",
+                "title,text/Estonia,x/Estonia,y/Peru,z/Peru,w => title",
+                "article_id,text/1,x/2,y/1,z/2,w => article_id",
+                "page_number,position,text/1,1,x/1,2,y/2,1,z/2,2,w => page_number",
+                "page_number,url,text/1,u,x/1,u,y/1,u,z/1,v,w/1,v,s => url",
                 "article_title,text/s,x/s,y/t,z/t,w => article_title",
                 "article_link,text/u,x/u,y/u,z => article_link",
                 "doc_id,text/7,x/7,y/NA,z/NA,w => doc_id",
                 "id,paragraph,text/a,0,x/a,1,y/a,2,z => id",
-                "article,text/sport,x/politics,y/sport,z => article",
+                "article,text/sport,x/sport,y/politics,z/politics,w => article",
                 "article,text/a1,x/,y/,v/a2,z/,w/,u => article",
                 "doc_id,text/7,x~/7,y~/7,z~ => doc_id",
             })
@@ -127,6 +144,24 @@ class ArticleFieldsTest {
     @Test
     void aNamedColumnJoinsRowsWhateverItsName() throws IOException {
         assertThat(joined("url,text/u,x/u,y/,z/v,w", "url", "paragraph")).isEqualTo("u[x y z] v[w]");
+    }
+
+    @Test
+    void aNamedColumnJoinsRowsThatAreApartOrDiffer() throws IOException {
+        assertThat(joined("doc_id,title,text/7,s,x/8,t,z/7,u,y", "doc_id", "paragraph"))
+                .isEqualTo("7[x y] 8[z]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paragraph", "other"})
+    void rowsAfterTheSampleAreNotJoinedIfTheirUrlsDiffer(String column) throws IOException {
+        StringBuilder table = new StringBuilder("doc_id," + column + ",url,text");
+        for (int row = 0; row < ArticleFields.SAMPLE_ROWS; row++) {
+            table.append("/" + row / 2 + "," + row % 2 + ",u" + row / 2 + ",t" + row);
+        }
+        assertThat(joined(table + "/499,0,v,x/499,1,v,y/0,0,w,z", "article", "paragraph"))
+                .startsWith("0[t0 t1] ")
+                .endsWith(" 499[t998 t999] 499#row1001[x y] 0#row1003[z]");
     }
 
     private static TableReader reader(String table, String article, String paragraph) throws IOException {
