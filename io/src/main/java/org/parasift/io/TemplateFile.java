@@ -138,8 +138,7 @@ public final class TemplateFile {
 
     /** The table reader suggests options that apply to articles only. */
     private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
-        String message = String.valueOf(problem.getMessage())
-                .replace(TextDecoder.ADVICE, SAVE_AS)
+        String message = TextDecoder.withAdvice(String.valueOf(problem.getMessage()), SAVE_AS)
                 .replaceFirst("; see --[a-z-]+(?:, or [^)]+)?\\)$", ")")
                 .replaceFirst(" \\(see --[a-z-]+\\)", "");
         return new MalformedDataException(problem.line(), message);

@@ -305,7 +305,7 @@ public final class CorpusReader {
 
     private String decode(Path file, byte[] bytes) {
         TextDecoder decoder = new TextDecoder(options.encoding(), options.lenient());
-        String text = decoder.decodeFile(bytes, options.encoding());
+        String text = decoder.decodeFile(bytes, options.encoding(), notices, file.toString());
         replaced += decoder.replaced();
         return text;
     }

@@ -85,7 +85,7 @@ public final class RescueOptions {
                     .lines()
                     .toList();
         } catch (MalformedDataException e) {
-            String problem = String.valueOf(e.getMessage()).replace(TextDecoder.ADVICE, "save the file as UTF-8");
+            String problem = TextDecoder.withAdvice(String.valueOf(e.getMessage()), "save the file as UTF-8");
             throw new InputException(file.toString(), e.line(), problem, e);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);

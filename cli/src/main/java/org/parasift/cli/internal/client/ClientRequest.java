@@ -89,7 +89,10 @@ public record ClientRequest(
             if (source.problem().isPresent()) {
                 String problem = String.valueOf(source.problem().get().getMessage());
                 throw new MalformedDataException(
-                        0, problem.replace(TextDecoder.ADVICE, "pass a str, such as page.decode('windows-1252')"));
+                        0,
+                        TextDecoder.withAdvice(
+                                problem.replace(TextDecoder.ADVICE, "pass a str, such as page.decode('windows-1252')"),
+                                "pass a str, such as page.decode(errors='replace')"));
             }
             return source.text();
         } catch (MalformedDataException e) {

@@ -18,7 +18,6 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
@@ -86,6 +85,7 @@ public final class LineRun {
         records = skip;
         console.counts().add(skip);
         console.counts().failedBefore(failed);
+        Notices notices = new Notices();
         try (ProgressBar progress = new ProgressBar(console, files == null);
                 LineBatches batches = input.openLines(console);
                 OrderedTasks<Labelled> tasks = new OrderedTasks<>(input.threads(), done -> write(done, out, files))) {
@@ -117,9 +117,10 @@ public final class LineRun {
                 throw DocumentRun.changedInput();
             }
             tasks.finish();
+            notices.addAll(batches.notices());
         }
         out.flush();
-        console.tell(new Notices(), replaced);
+        console.tell(notices, replaced);
         if (records > 1 || console.isTalkOnTerminal()) {
             console.counts().tell("");
         }
@@ -163,14 +164,13 @@ public final class LineRun {
 
     private Labelled label(LineBatches.Batch batch, long skip, long inputChecksum) {
         Labelled done = new Labelled(batch.bytes().length, inputChecksum);
-        TextDecoder decoder = new TextDecoder(input.encoding(), input.lenient());
-        LineCursor cursor = new LineCursor(batch, decoder);
+        LineCursor cursor = new LineCursor(batch, input.lenient());
         while (cursor.advance()) {
             if (cursor.line() - batch.line() >= skip) {
                 label(cursor, done);
             }
         }
-        done.replaced = decoder.replaced();
+        done.replaced = cursor.replaced();
         batch.failure().filter(reason -> skip == 0).ifPresent(reason -> {
             done.records++;
             fail(done, reason);

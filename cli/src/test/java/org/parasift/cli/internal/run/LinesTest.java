@@ -96,7 +96,7 @@ class LinesTest {
         for (String to : List.of("labels", "jsonl")) {
             Run given = Run.linear(root, "", "classify", file, "--from", "lines", "--to", to, "--encoding", "utf-8");
             assertThat(given.code()).isEqualTo(1);
-            assertThat(given.err()).contains("west.txt:2").contains("byte 0xE9 at offset 5 (expected UTF-8)");
+            assertThat(given.err()).contains("west.txt:2").contains("byte 0xE9 at offset 5 (expected UTF-8;");
         }
     }
 

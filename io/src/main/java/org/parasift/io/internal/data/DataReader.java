@@ -33,7 +33,8 @@ public abstract class DataReader implements Closeable {
         this.notices = notices;
         this.window = window;
         this.options = options;
-        this.decoder = TextDecoder.of(window.input(), options);
+        this.decoder = TextDecoder.of(window, options);
+        window.input().warnOfUtf8(notices, options.name());
         this.texts = new WrittenText(options, notices);
         this.articles = new ArticleFields(options, notices);
     }

@@ -8,19 +8,29 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a stream to an ASCII-compatible encoding, so that lines and values can be found before decoding. UTF-16,
  * UTF-32 and explicitly named charsets become UTF-8; other bytes pass through to {@link TextDecoder}. A byte order mark
- * is removed.
+ * is removed. A named charset does not apply to a stream that begins as {@linkplain Utf8Evidence#refutes plain UTF-8}.
  */
 public final class EncodedInput extends FilterInputStream {
     private static final int HEAD = 4;
+
+    /** The number of bytes that can refute a named charset, as far as they are ready. */
+    private static final int SAMPLE = 1 << 18;
 
     private final boolean byteOrderMark;
 
@@ -37,13 +47,28 @@ public final class EncodedInput extends FilterInputStream {
         PushbackInputStream start = new PushbackInputStream(in, HEAD);
         byte[] head = start.readNBytes(HEAD);
         int mark = markLength(head);
+        start.unread(head, mark, head.length - mark);
         Charset set = named.filter(any -> mark == 0)
                 .map(Charsets::withControls)
                 .or(() -> unicodeCharset(head))
                 .orElse(StandardCharsets.UTF_8);
-        start.unread(head, mark, head.length - mark);
+        InputStream rest = start;
+        if (!set.name().contains("UTF")) {
+            LookAhead ahead = new LookAhead(start, SAMPLE, _ -> !isReady(start));
+            byte[] sample = ahead.head();
+            set = Utf8Evidence.of(sample, 0, sample.length).refutes(set) ? StandardCharsets.UTF_8 : set;
+            rest = ahead;
+        }
         boolean passes = set.equals(StandardCharsets.UTF_8);
-        return new EncodedInput(passes ? start : new Transcoded(start, set), set, mark > 0);
+        return new EncodedInput(passes ? rest : new Transcoded(rest, set), set, mark > 0);
+    }
+
+    private static boolean isReady(InputStream in) {
+        try {
+            return in.available() > 0;
+        } catch (IOException e) {
+            return false; // the next read reports it
+        }
     }
 
     /** Returns the length of the byte order mark with which a file begins, or 0. */
@@ -117,44 +142,91 @@ public final class EncodedInput extends FilterInputStream {
         return byteOrderMark;
     }
 
+    /** Returns the charset of the stream if anything shows it: a byte order mark, UTF-16, or the user, who has {@code named} one. */
+    public Optional<Charset> knownCharset(Optional<Charset> named) {
+        return byteOrderMark || isTranscoded() || named.isPresent() ? Optional.of(charset) : Optional.empty();
+    }
+
+    /** Adds a warning, now or later, if a file that is read in a single-byte charset has a line in UTF-8. */
+    public void warnOfUtf8(Notices notices, String file) {
+        if (in instanceof Transcoded transcoded) {
+            transcoded.onUtf8 = line -> notices.add(
+                    "UTF-8 was read as " + charset.name() + ", which garbles it; convert the rest of the file to UTF-8",
+                    file + ":" + line);
+            transcoded.reportUtf8();
+        }
+    }
+
     /** Transcodes another charset to UTF-8. Malformed input becomes a byte that is also malformed in UTF-8. */
     private static final class Transcoded extends BulkInput {
+        /** Replaces malformed input. Unlike U+FFFD, a lone surrogate is part of no text. */
+        private static final String REPLACEMENT = "\uDC00";
+
         /** A byte that is invalid in UTF-8. */
-        private static final String MALFORMED = "\u0081";
+        private static final byte MALFORMED = (byte) 0x81;
+
+        private static final int CHARS = 1 << 13;
 
         private final Reader reader;
-        private final char[] chars = new char[1 << 13];
-        private ByteArrayInputStream bytes = new ByteArrayInputStream(new byte[0]);
+        private final CharsetEncoder encoder = StandardCharsets.UTF_8.newEncoder();
+        private final char[] chars = new char[CHARS];
+        private final ByteBuffer bytes = ByteBuffer.allocate(3 * CHARS).flip();
+        private final Utf8Evidence evidence = new Utf8Evidence();
+        private @Nullable LongConsumer onUtf8;
 
         Transcoded(InputStream in, Charset set) {
-            this.reader = new InputStreamReader(in, set);
+            CharsetDecoder decoder = set.newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPLACE)
+                    .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                    .replaceWith(REPLACEMENT);
+            this.reader = new InputStreamReader(Utf8Evidence.isSingleByte(set) ? measured(in) : in, decoder);
         }
 
-        private static byte[] bytes(String text) {
-            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            if (text.indexOf('\uFFFD') < 0) {
-                return bytes;
+        private InputStream measured(InputStream source) {
+            return new BulkFilter(source) {
+                @Override
+                public int read(byte[] into, int from, int length) throws IOException {
+                    int read = source.read(into, from, length);
+                    evidence.add(into, from, from + read);
+                    reportUtf8();
+                    return read;
+                }
+            };
+        }
+
+        private void reportUtf8() {
+            if (onUtf8 != null && evidence.firstLine() > 0) {
+                onUtf8.accept(evidence.firstLine());
+                onUtf8 = null;
             }
-            return new String(bytes, StandardCharsets.ISO_8859_1)
-                    .replace("\u00EF\u00BF\u00BD", MALFORMED)
-                    .getBytes(StandardCharsets.ISO_8859_1);
         }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            while (length > 0 && bytes.available() == 0) {
+            while (length > 0 && !bytes.hasRemaining()) {
                 int read = reader.read(chars); // a decoder never splits a surrogate pair
                 if (read < 0) {
                     return -1;
                 }
-                bytes = new ByteArrayInputStream(bytes(new String(chars, 0, read)));
+                encode(CharBuffer.wrap(chars, 0, read));
             }
-            return bytes.readNBytes(into, offset, length);
+            int count = Math.min(length, bytes.remaining());
+            bytes.get(into, offset, count);
+            return count;
+        }
+
+        private void encode(CharBuffer text) {
+            bytes.clear();
+            while (encoder.encode(text, bytes, true).isError()) {
+                text.get();
+                bytes.put(MALFORMED);
+            }
+            bytes.flip();
         }
 
         @Override
         public int available() {
-            return bytes.available();
+            return bytes.remaining();
         }
 
         @Override

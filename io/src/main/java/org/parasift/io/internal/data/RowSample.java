@@ -25,7 +25,16 @@ final class RowSample {
      * @param start its distance from the start of the window
      * @param line its first line, counted from 1
      */
-    record Row(int start, long line, DelimitedRow values) {}
+    record Row(int start, long line, DelimitedRow values) {
+        /** Throws {@link MalformedDataException} with the line of this row if the decoder refuses any cell. */
+        void requireText(TextDecoder decoder) {
+            try {
+                values.requireText(decoder);
+            } catch (MalformedDataException e) {
+                throw new MalformedDataException(line, String.valueOf(e.getMessage()));
+            }
+        }
+    }
 
     /**
      * Starts a sample.

@@ -41,12 +41,13 @@ record TableHeader(
     /**
      * Finds and consumes the header. It waits for further lines only if the first has no text column.
      *
-     * @throws MalformedDataException if a required column is missing
+     * @throws MalformedDataException if a required column is missing, or the decoder refuses the header or a title
      */
-    static TableHeader find(ByteWindow window, RecordOptions options, BooleanSupplier stalled) throws IOException {
+    static TableHeader find(ByteWindow window, RecordOptions options, TextDecoder decoder, BooleanSupplier stalled)
+            throws IOException {
         FieldNames fields = options.fields();
         if (fields.isNumbered()) {
-            return numbered(window, options, stalled);
+            return numbered(window, options, decoder, stalled);
         }
         while (true) {
             boolean whole = window.ended() || window.size() > HEAD;
@@ -56,7 +57,7 @@ record TableHeader(
                 best = found != null && (best == null || found.isBetterThan(best)) ? found : best;
             }
             if (best != null && (best.isSure() || whole)) {
-                return best.header(window, options);
+                return best.header(window, options, decoder);
             }
             if (whole) {
                 throw new MalformedDataException(0, "an empty file", "a table with a header line");
@@ -65,8 +66,8 @@ record TableHeader(
         }
     }
 
-    private static TableHeader numbered(ByteWindow window, RecordOptions options, BooleanSupplier stalled)
-            throws IOException {
+    private static TableHeader numbered(
+            ByteWindow window, RecordOptions options, TextDecoder decoder, BooleanSupplier stalled) throws IOException {
         while (firstLine(window) == window.size() && window.size() < MAX_SEPARATOR_LINE && window.fill()) {}
         FieldNames fields = options.fields();
         int skipped = separatorLine(window);
@@ -83,7 +84,7 @@ record TableHeader(
         if (header.isPresent()) {
             FirstRows.Row named = sample.rows().get(header.getAsInt());
             return new Candidate(sample.separator(), named.source(), named.cells(), 0, header.getAsInt() == 0, true)
-                    .header(window, options);
+                    .header(window, options, decoder);
         }
         window.pass(window.start() + skipped);
         return new TableHeader(
@@ -149,14 +150,19 @@ record TableHeader(
             return names.size() != other.names.size() ? names.size() > other.names.size() : first && !other.first;
         }
 
-        TableHeader header(ByteWindow window, RecordOptions options) throws IOException {
+        TableHeader header(ByteWindow window, RecordOptions options, TextDecoder decoder) throws IOException {
             DelimitedRow values = row.values();
             long line = row.line();
-            try {
-                values.requireText(TextDecoder.of(window.input(), options));
-            } catch (MalformedDataException e) {
-                throw new MalformedDataException(line, String.valueOf(e.getMessage()));
+            // Output repeats the titles. Labelled data needs only its fields.
+            if (!first && !options.fields().isWanted(Field.LABEL)) {
+                RowSample titles = new RowSample(window, separator, separatorLine(window), true);
+                for (RowSample.Row title = titles.next();
+                        title != null && title.start() < row.start();
+                        title = titles.next()) {
+                    title.requireText(decoder);
+                }
             }
+            row.requireText(decoder);
             FieldNames fields = options.fields();
             try {
                 fields.findNeeded(names);

@@ -64,7 +64,7 @@ public final class TableReader extends DataReader {
     TableReader(ByteWindow window, RecordOptions options, BooleanSupplier isStalled) throws IOException {
         super(window, options);
         this.stalled = isStalled;
-        this.header = TableHeader.find(window, options, isStalled);
+        this.header = TableHeader.find(window, options, decoder, isStalled);
         this.line = header.line();
         this.width = header.names().size();
         this.named = header.firstRow().isPresent() ? width : named(header.names());

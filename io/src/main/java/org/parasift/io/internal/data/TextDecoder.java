@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes UTF-8, into which {@link EncodedInput} has converted any other known charset. Invalid bytes and NUL are errors,
@@ -22,15 +23,24 @@ public final class TextDecoder {
     /** Ends the error message for bytes whose charset is not known. */
     public static final String ADVICE = "convert the file, or name its charset, as in --encoding windows-1252";
 
+    /** Ends the error message for bad bytes in a file that is otherwise UTF-8, which another charset would garble. */
+    private static final String REPAIR = "convert or remove these bytes, or replace them with --lenient";
+
     /** What the errors of this class and of {@link Charsets#whyUnavailable} have found. Advice may be reworded, but this is not. */
     private static final Pattern UNDECODABLE =
-            Pattern.compile("(?:byte 0x\\p{XDigit}{2} at offset \\d+|NUL at byte \\d+|malformed bytes|UTF-8 text"
+            Pattern.compile("(?:byte 0x\\p{XDigit}{2} at offset \\d+|NUL at byte \\d+|malformed bytes"
                     + "|', which (?:Java does not support|this Java runtime lacks)) \\(expected ");
 
     private final boolean lenient;
 
-    /** The charset from which {@link EncodedInput} has converted the bytes, if the user or a byte order mark named one. */
+    /** The charset of the file, once it is known. {@link EncodedInput} has converted the bytes from it. */
     private Optional<Charset> source;
+
+    /** The window from which the decoded bytes were taken, if any. It shows more of the file than a row does. */
+    private @Nullable ByteWindow window;
+
+    /** Identifies the bytes that were last measured for advice, so that they are not measured for every failed record. */
+    private long measured = -1;
 
     private long replaced;
     private boolean byteOrderMark;
@@ -43,12 +53,10 @@ public final class TextDecoder {
     }
 
     /** Creates a decoder for the bytes of a table or of JSON. */
-    static TextDecoder of(EncodedInput in, RecordOptions options) {
-        return new TextDecoder(sourceOf(in, options.encoding()), options.lenient());
-    }
-
-    private static Optional<Charset> sourceOf(EncodedInput in, Optional<Charset> named) {
-        return in.isMarked() || in.isTranscoded() ? Optional.of(in.charset()) : named;
+    static TextDecoder of(ByteWindow window, RecordOptions options) {
+        TextDecoder decoder = new TextDecoder(window.input().knownCharset(options.encoding()), options.lenient());
+        decoder.window = window;
+        return decoder;
     }
 
     /** Creates a decoder that never fails. */
@@ -59,6 +67,11 @@ public final class TextDecoder {
     /** Returns whether the reason of a failure is that bytes of a file or page could not be decoded, in whichever charset. */
     public static boolean isUndecodable(String reason) {
         return UNDECODABLE.matcher(reason).find();
+    }
+
+    /** Replaces the advice in an error of this class, for a reader that has no options. */
+    public static String withAdvice(String message, String advice) {
+        return message.replace(ADVICE, advice).replace(REPAIR, advice);
     }
 
     /** {@return the number of malformed sequences and NUL chars replaced} */
@@ -78,10 +91,17 @@ public final class TextDecoder {
 
     /** Decodes a file without its byte order mark; {@code named} is the charset given by the user, if any. */
     public String decodeFile(byte[] bytes, Optional<Charset> named) {
+        return decodeFile(bytes, named, new Notices(), "");
+    }
+
+    /** Also adds a warning if the named charset garbles a part of the file that is UTF-8. */
+    public String decodeFile(byte[] bytes, Optional<Charset> named, Notices notices, String file) {
         try (EncodedInput in = EncodedInput.open(new ByteArrayInputStream(bytes), named)) {
+            in.warnOfUtf8(notices, file);
             byte[] encoded = in.readAllBytes();
             byteOrderMark = in.byteOrderMark();
-            source = sourceOf(in, named);
+            source = in.knownCharset(named);
+            measured = -1;
             String text = decode(encoded, 0, encoded.length, Math.max(0, (long) bytes.length - encoded.length));
             int mark = byteOrderMark ? 3 : 0;
             utf8 = Arrays.equals(encoded, 0, encoded.length, bytes, mark, bytes.length);
@@ -109,7 +129,7 @@ public final class TextDecoder {
             return text;
         }
         if (!lenient) {
-            throw refusal(bytes[malformed], 1 + lines(bytes, from, malformed), offset + malformed - from);
+            throw refusal(bytes, malformed, 1 + lines(bytes, from, malformed), offset + malformed - from);
         }
         // Java has put U+FFFD in the place of each malformed sequence; others are the text's own.
         String shown = text.replace('\0', '\uFFFD');
@@ -118,9 +138,9 @@ public final class TextDecoder {
         return shown;
     }
 
-    /** Returns the error for a file that names no charset, and is not UTF-8 at an index. */
+    /** Returns the error for a file that is read as UTF-8, but is malformed at an index. */
     public static MalformedDataException unknownCharset(byte[] bytes, int at) {
-        return replacing().refusal(bytes[at], 1 + lines(bytes, 0, at), at);
+        return replacing().refusal(bytes, at, 1 + lines(bytes, 0, at), at);
     }
 
     /** Counts the line ends in part of a text. */
@@ -132,8 +152,8 @@ public final class TextDecoder {
         return lines;
     }
 
-    private MalformedDataException refusal(byte malformed, long line, long offset) {
-        if (malformed == 0) {
+    private MalformedDataException refusal(byte[] bytes, int at, long line, long offset) {
+        if (bytes[at] == 0) {
             return new MalformedDataException(line, "NUL at byte " + offset, "text");
         }
         if (source.isPresent() && !source.get().equals(StandardCharsets.UTF_8)) {
@@ -141,8 +161,21 @@ public final class TextDecoder {
             return new MalformedDataException(
                     line, "malformed bytes", source.get().name() + "; see --encoding, or replace them with --lenient");
         }
-        String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
-        return new MalformedDataException(line, found, source.isEmpty() ? "UTF-8; " + ADVICE : "UTF-8");
+        String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", bytes[at], offset);
+        return new MalformedDataException(line, found, "UTF-8; " + (isOtherwiseUtf8(bytes) ? REPAIR : ADVICE));
+    }
+
+    /** Returns whether the file is known to be UTF-8, or the text around a malformed byte shows it. */
+    private boolean isOtherwiseUtf8(byte[] bytes) {
+        long end = window == null ? bytes.length : window.offset(window.end());
+        if (source.isEmpty() && end != measured) {
+            measured = end;
+            Utf8Evidence evidence = window == null
+                    ? Utf8Evidence.of(bytes, 0, bytes.length)
+                    : Utf8Evidence.of(window.bytes(), 0, window.end());
+            source = evidence.isSubstantial() ? Optional.of(StandardCharsets.UTF_8) : source;
+        }
+        return source.isPresent();
     }
 
     /** Returns the index of the first NUL or invalid UTF-8 byte, or -1. */

@@ -3,7 +3,9 @@ package org.parasift.io.internal.markup;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
@@ -14,6 +16,7 @@ import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.EncodedInput;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.data.Utf8Evidence;
 
 /*
  * jsoup 1.24.1 cannot choose the charset. It misreads, without an error, a page whose declaration comes after the first 5 KB, a
@@ -23,7 +26,7 @@ import org.parasift.io.internal.data.TextDecoder;
 /**
  * The decoded text of a page or XML file. The charset comes from the byte order mark, the user, the server or the page's own
  * declaration, in that order. The last two are ignored if the bytes are UTF-8, because scrapers convert pages without updating them.
- * The default is UTF-8.
+ * So is the user's charset, which may be meant for other files. The default is UTF-8.
  *
  * <p>Decoding throws {@link MalformedDataException} if the bytes need a charset that the runtime lacks.
  *
@@ -44,12 +47,6 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
     private static final byte ESCAPE = 0x1B;
     private static final byte SHIFT_OUT = 0x0E;
 
-    /**
-     * The number of valid non-ASCII characters that outweigh one malformed sequence. Text in another charset has more malformed
-     * sequences than valid ones.
-     */
-    private static final int VALID_PER_MALFORMED = 10;
-
     /** Creates a text that was read in its own charset. */
     public MarkupSource(String text, long replaced) {
         this(text, replaced, Optional.empty());
@@ -64,19 +61,35 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
     public static MarkupSource decode(byte[] bytes, Optional<Charset> named, String served) {
         int mark = EncodedInput.markLength(bytes);
         Optional<Charset> marked = EncodedInput.unicodeCharset(bytes);
-        Charset set = marked.or(() -> named)
-                .or(() -> resolve(served, Charsets::ofLabel, bytes)
+        Optional<Charset> given = marked.or(() -> named.filter(set -> !garbles(set, bytes)));
+        Charset set = given.or(() -> resolve(served, Charsets::ofLabel, bytes)
                         .or(() -> declared(bytes).flatMap(label -> resolve(label, Charsets::ofMeta, bytes)))
                         .filter(claimed -> claimed.equals(StandardCharsets.UTF_8) || !isUtf8(bytes)))
                 .orElse(StandardCharsets.UTF_8);
         if (set.equals(StandardCharsets.UTF_8)) {
             TextDecoder decoder = TextDecoder.replacing();
             String text = decoder.decode(bytes, mark, bytes.length, mark);
-            boolean fits = decoder.replaced() == 0 || marked.or(() -> named).isPresent() || isUtf8(bytes);
+            boolean fits = decoder.replaced() == 0 || given.isPresent() || isUtf8(bytes);
             return new MarkupSource(text, decoder.replaced(), fits ? Optional.empty() : problem(bytes));
         }
-        String text = new String(bytes, mark, bytes.length - mark, Charsets.withControls(set));
-        return new MarkupSource(text, text.chars().filter(c -> c == '\uFFFD').count());
+        Charset exact = Charsets.withControls(set);
+        String text = new String(bytes, mark, bytes.length - mark, exact);
+        return new MarkupSource(text, text.indexOf('\uFFFD') < 0 ? 0 : text.length() - validLength(bytes, mark, exact));
+    }
+
+    private static boolean garbles(Charset named, byte[] bytes) {
+        Utf8Evidence evidence = Utf8Evidence.of(bytes, 0, bytes.length);
+        return evidence.refutes(named) || (Utf8Evidence.isSingleByte(named) && evidence.isSubstantial());
+    }
+
+    /** Returns the number of chars without those that replace malformed bytes. A text may contain U+FFFD itself. */
+    private static int validLength(byte[] bytes, int from, Charset set) {
+        CharsetDecoder decoder = set.newDecoder()
+                .onMalformedInput(CodingErrorAction.IGNORE)
+                .onUnmappableCharacter(CodingErrorAction.IGNORE);
+        CharBuffer chars = CharBuffer.allocate((int) Math.ceil(decoder.maxCharsPerByte()) * bytes.length);
+        decoder.decode(ByteBuffer.wrap(bytes, from, bytes.length - from), chars, true);
+        return chars.position();
     }
 
     /** Finds the first byte that is not UTF-8. NUL and a last character that is cut off are no sign of another charset. */
@@ -113,10 +126,7 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
 
     /** Returns whether there are non-ASCII characters and nearly all are valid UTF-8. A page may be cut off or have stray bytes. */
     private static boolean isUtf8(byte[] bytes) {
-        TextDecoder decoder = TextDecoder.replacing();
-        String text = decoder.decode(bytes, 0, bytes.length, 0);
-        long valid = text.codePoints().filter(c -> c > 0x7F).count() - decoder.replaced();
-        return valid > VALID_PER_MALFORMED * decoder.replaced();
+        return Utf8Evidence.of(bytes, 0, bytes.length).isPlain();
     }
 
     private static Optional<String> declared(byte[] bytes) {

@@ -56,7 +56,7 @@ public abstract class DocumentReader implements Closeable {
      */
     String decode(byte[] bytes, String where) {
         try {
-            return decoder.decodeFile(bytes, options.encoding());
+            return decoder.decodeFile(bytes, options.encoding(), notices, where);
         } catch (MalformedDataException e) {
             throw InputFiles.invalid(where, e);
         }

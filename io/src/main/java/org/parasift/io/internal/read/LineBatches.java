@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.EncodedInput;
 import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.document.ReadSettings;
 
@@ -29,6 +31,7 @@ public final class LineBatches implements Closeable {
     private final ReadProgress share;
     private final ReadSettings options;
     private final InputStream standardInput;
+    private final Notices notices = new Notices();
     private String name = "";
     private @Nullable EncodedInput in;
     private byte[] buffer = new byte[SIZE];
@@ -51,9 +54,11 @@ public final class LineBatches implements Closeable {
      * @param bytes the lines with their terminators; must not be modified
      * @param failure the error if a line is too large or the file is unreadable; otherwise empty
      * @param largest the maximum line length in bytes
+     * @param charset the charset from which the bytes were converted, if it is known
      */
     @SuppressWarnings("ArrayRecordComponent") // batches are not compared
-    public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {}
+    public record Batch(
+            String name, long line, byte[] bytes, Optional<String> failure, long largest, Optional<Charset> charset) {}
 
     /** Reads the lines of an open stream. */
     static LineBatches over(InputStream open, String name, ReadSettings options) throws IOException {
@@ -83,7 +88,13 @@ public final class LineBatches implements Closeable {
     }
 
     private Batch failed(long number, String reason) {
-        return new Batch(InputFiles.shown(name), number, new byte[0], Optional.of(reason), options.largestRecord());
+        return new Batch(
+                InputFiles.shown(name),
+                number,
+                new byte[0],
+                Optional.of(reason),
+                options.largestRecord(),
+                Optional.empty());
     }
 
     /** Returns the bytes that the open file has for a line of the latest batch. */
@@ -109,6 +120,11 @@ public final class LineBatches implements Closeable {
         return share.isReady();
     }
 
+    /** Returns the warnings so far. */
+    public Notices notices() {
+        return notices;
+    }
+
     /** Returns the fraction of all input read, or a negative number if its size is unknown. */
     public double share() {
         return share.share();
@@ -116,14 +132,19 @@ public final class LineBatches implements Closeable {
 
     /** Fills a batch from the open file or the next one. Returns null at the end of a file. */
     private @Nullable Batch read() throws IOException {
-        InputStream open = in == null ? openNext() : in;
+        EncodedInput open = in == null ? openNext() : in;
         while (true) {
             boolean ended = fill(open);
             int end = ended ? held : afterLastLine();
             if (end > 0) {
                 byte[] bytes = Arrays.copyOf(buffer, end);
-                Batch batch =
-                        new Batch(InputFiles.shown(name), line + 1, bytes, Optional.empty(), options.largestRecord());
+                Batch batch = new Batch(
+                        InputFiles.shown(name),
+                        line + 1,
+                        bytes,
+                        Optional.empty(),
+                        options.largestRecord(),
+                        open.knownCharset(options.encoding()));
                 for (byte b : bytes) {
                     line += b == '\n' ? 1 : 0;
                 }
@@ -180,15 +201,16 @@ public final class LineBatches implements Closeable {
                 line, InputFiles.shown(name) + ":" + line + ": " + RecordOptions.tooLarge(options.largestRecord()));
     }
 
-    private InputStream openNext() throws IOException {
+    private EncodedInput openNext() throws IOException {
         name = names.remove();
         line = 0;
         InputStream raw = InputFiles.open(name, standardInput);
         return begin(Decompression.open(share.counted(raw, name), name, options.largestRatio()));
     }
 
-    private InputStream begin(InputStream open) throws IOException {
+    private EncodedInput begin(InputStream open) throws IOException {
         in = EncodedInput.open(open, options.encoding());
+        in.warnOfUtf8(notices, InputFiles.shown(name));
         held = 0;
         return in;
     }

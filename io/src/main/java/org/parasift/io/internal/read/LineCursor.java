@@ -17,10 +17,10 @@ public final class LineCursor {
     private int next;
     private boolean plain;
 
-    /** Creates a cursor before the first line. The decoder counts replacements. */
-    public LineCursor(LineBatches.Batch batch, TextDecoder decoder) {
+    /** Creates a cursor before the first line. If it is {@code lenient}, it replaces malformed bytes. */
+    public LineCursor(LineBatches.Batch batch, boolean lenient) {
         this.batch = batch;
-        this.decoder = decoder;
+        this.decoder = new TextDecoder(batch.charset(), lenient);
         this.line = batch.line() - 1;
     }
 
@@ -57,6 +57,11 @@ public final class LineCursor {
         return batch.name() + ":" + line;
     }
 
+    /** Returns the number of malformed sequences replaced. */
+    public long replaced() {
+        return decoder.replaced();
+    }
+
     /** Returns the line with its terminator. */
     byte[] bytes() {
         return Arrays.copyOfRange(batch.bytes(), start, next);
@@ -90,6 +95,7 @@ public final class LineCursor {
                 throw InputFiles.invalid(place(), e);
             }
         }
-        return ParagraphSplitter.trim(decoded);
+        // Files that were joined have a byte order mark each.
+        return ParagraphSplitter.trim(decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
@@ -21,7 +20,7 @@ final class Lines extends DocumentReader {
     private @Nullable LineCursor cursor;
 
     Lines(LineBatches batches, FolderFiles.Entry file, ReadSettings options) {
-        super(batches, file.name(), options, new Notices());
+        super(batches, file.name(), options, batches.notices());
         this.batches = batches;
         this.idPrefix = file.id().numberedOr(InputFiles.id(name));
     }
@@ -37,7 +36,8 @@ final class Lines extends DocumentReader {
                 String id = batch.line() > 0 ? idPrefix + batch.line() : idPrefix.substring(0, idPrefix.length() - 1);
                 return new InputDocument.Failed(id, batch.failure().get());
             }
-            cursor = new LineCursor(batch, decoder);
+            replaced += cursor == null ? 0 : cursor.replaced();
+            cursor = new LineCursor(batch, options.lenient());
         }
         String id = idPrefix + cursor.line();
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
@@ -48,6 +48,11 @@ final class Lines extends DocumentReader {
             return new InputDocument.Failed(
                     id, String.valueOf(e.getMessage()), Base64.getEncoder().encodeToString(source));
         }
+    }
+
+    @Override
+    public long replaced() {
+        return replaced + (cursor == null ? 0 : cursor.replaced());
     }
 
     private Origin origin(String text, byte[] source) {

@@ -29,7 +29,8 @@ class TextDecoderTest {
     void noOptionIsSuggestedThatAByteOrderMarkOverrides() {
         byte[] marked = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF, 'a', (byte) 0xFC};
         assertThatThrownBy(() -> new TextDecoder(Optional.empty(), false).decodeFile(marked, Optional.empty()))
-                .hasMessage("byte 0xFC at offset 4 (expected UTF-8)");
+                .hasMessage(
+                        "byte 0xFC at offset 4 (expected UTF-8; convert or remove these bytes, or replace them with --lenient)");
     }
 
     @Test
@@ -66,16 +67,32 @@ class TextDecoderTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
-        "6180, 1, byte 0x80 at offset 1 (expected UTF-8)",
-        "0D0A0A0D61E282, 4, byte 0xE2 at offset 5 (expected UTF-8)",
-        "EFBBBFFF, 1, byte 0xFF at offset 3 (expected UTF-8)",
+        "6180, 1, byte 0x80 at offset 1",
+        "0D0A0A0D61E282, 4, byte 0xE2 at offset 5",
+        "EFBBBFFF, 1, byte 0xFF at offset 3",
     })
     void strictNamesLineAndOffset(String hex, long line, String message) {
         assertThatThrownBy(() ->
                         new TextDecoder(UTF_8, false).decodeFile(HexFormat.of().parseHex(hex), UTF_8))
                 .isInstanceOfSatisfying(
                         MalformedDataException.class, e -> assertThat(e.line()).isEqualTo(line))
-                .hasMessage(message);
+                .hasMessageStartingWith(message + " (expected UTF-8;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6180", "610062", "E28099FF", "FFFE610000DC", "FEFF0061D8000062"})
+    void everyRefusalIsKnownAsUndecodable(String hex) {
+        TextDecoder strict = new TextDecoder(Optional.empty(), false);
+        assertThatThrownBy(() -> strict.decodeFile(HexFormat.of().parseHex(hex), Optional.empty()))
+                .matches(e -> TextDecoder.isUndecodable("a.txt:1: " + e.getMessage()));
+    }
+
+    @Test
+    void anUnavailableCharsetIsUndecodableButOtherFailuresAreNot() {
+        assertThat(Charsets.whyUnavailable("iso-8859-14").filter(TextDecoder::isUndecodable))
+                .isPresent();
+        assertThat(TextDecoder.isUndecodable("a.csv:2: 3 columns (expected 2, as in the header)"))
+                .isFalse();
     }
 
     @Test
