@@ -237,7 +237,7 @@ public final class FolderTarget implements Closeable {
         }
         settings.store();
         files.write(name.path(), content);
-        marks.add(name.path(), mark);
+        marks.add(name.path(), mark, readers);
         return true;
     }
 
@@ -257,7 +257,7 @@ public final class FolderTarget implements Closeable {
             plan.apply();
         }
         for (Map.Entry<String, String> mark : stagedMarks.entrySet()) {
-            marks.add(mark.getKey(), mark.getValue());
+            marks.add(mark.getKey(), mark.getValue(), readers);
         }
     }
 

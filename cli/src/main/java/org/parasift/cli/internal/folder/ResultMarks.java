@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.internal.note.Attributes;
 
 /**
  * Tells the results in an output folder from the user's own files. Each result has a mark with the checksums of its input and of its
- * content. Programs expect only results in the folder, so the mark is an extended attribute. Where the file system has none, it is
- * a line of the hidden file {@code .parasift.results}. Only {@link #add} is not thread-safe.
+ * content. The mark is a line of the hidden file {@code .parasift.results}, which survives a copy of the folder, and an extended
+ * attribute, which survives a move of the file. Only {@link #add} is not thread-safe.
  */
 public final class ResultMarks {
     /** Explains why a file is not replaced. */
@@ -85,14 +86,18 @@ public final class ResultMarks {
     }
 
     /** Marks a file that has been written. */
-    void add(String name, String mark) throws IOException {
+    void add(String name, String mark, InputPermissions readers) throws IOException {
         Path file = folder.resolve(name);
         if (!Files.isRegularFile(file)) {
             return;
         }
         String key = URLEncoder.encode(name, UTF_8);
-        boolean needsList = !Attributes.write(file, ATTRIBUTE, mark) || listed.containsKey(key);
-        if (needsList && !mark.equals(listed.get(key))) {
+        boolean hasAttribute = Attributes.write(file, ATTRIBUTE, mark);
+        // In a shared folder, the list may be another user's.
+        if (!mark.equals(listed.get(key)) && (!hasAttribute || Files.isWritable(list) || Files.notExists(list))) {
+            if (Files.notExists(list)) {
+                readers.restrict(list, folder);
+            }
             // The line break comes first, in case an interruption has cut off the previous line.
             Files.writeString(list, "\n" + key + " " + mark, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }

@@ -63,6 +63,20 @@ class OwnFilesTest {
     }
 
     @Test
+    void aCopyOfTheFolderCanBeUpdated() throws IOException {
+        run("clean @/in --out-dir @/first").succeeded();
+        try (Stream<Path> files = Files.list(root.resolve("first"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, root.resolve("out").resolve(file.getFileName())); // without extended attributes
+            }
+        }
+
+        run("clean @/in --out-dir @/out --any-topic").succeeded();
+
+        assertThat(root.resolve("out/b.txt")).hasContent(Samples.FOOTBALL);
+    }
+
+    @Test
     void aListStandsInForExtendedAttributes() throws IOException {
         write("out/b.txt", OWN);
         write("out/.parasift.results", "\nb.txt " + ResultMarks.of("0", OWN.getBytes(StandardCharsets.UTF_8)));

@@ -207,7 +207,7 @@ class ResumeTest {
         assertThat(dir.resolve("4.txt")).hasContent(PROSE + " 4");
         try (var files = Files.list(dir)) {
             assertThat(files)
-                    .filteredOn(file -> !file.endsWith(".parasift.settings"))
+                    .filteredOn(file -> file.toString().endsWith(".txt"))
                     .hasSize(19);
         }
     }
