@@ -44,10 +44,12 @@ class BadInputTest {
     }
 
     @Test
-    void emptyFileAndBlankFileHaveNoParagraph() throws IOException {
-        Path empty = Files.createFile(root.resolve("empty.txt"));
-        fails(1, "empty.txt: no paragraph", "classify", empty);
-        fails(1, "blank.txt: no paragraph", "clean", Files.writeString(root.resolve("blank.txt"), " \n\r\n\u00A0\n"));
+    void anEmptyPageAndEmptyStandardInputHaveNoParagraph() throws IOException {
+        fails(
+                1,
+                "empty.html: no paragraph",
+                "classify",
+                Files.writeString(root.resolve("empty.html"), "<html></html>"));
         fails(1, "standard input: no paragraph", "clean", "-");
     }
 

@@ -6,32 +6,29 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.parasift.classify.internal.file.InputPermissions;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 
 /**
- * The output files of a resumable run. {@code NAME.resume}, next to the first file, records the number of finished records and the
- * file lengths at that point. Resuming truncates the files to those lengths, so no record is lost or repeated in any format. A file
- * is compressed if its name says so; checkpoints then lie between compressed blocks.
- *
- * <pre>
- * parasift 1␊ command␊ records failed [open]␊ bytes of the first file␊ bytes of the second␊ [landmark␊]
- * </pre>
+ * The output files of a resumable run. A {@link Checkpoint} records the number of finished records and the file lengths at that
+ * point. Resuming truncates the files to those lengths, so no record is lost or repeated in any format. A file is compressed if its
+ * name says so; checkpoints then lie between compressed blocks.
  */
 public final class OutputFiles implements AutoCloseable {
-    private static final String HEAD = "parasift 1";
     private static final long EVERY = 1_000_000_000L;
 
     /** The uncompressed bytes of all files after which compressed files start a new block. */
@@ -47,6 +44,10 @@ public final class OutputFiles implements AutoCloseable {
     private final boolean resumable;
     private final long[] base;
     private final long[] lengths;
+
+    /** The length of each compressed file after its last block, which may be ahead of the checkpoint. */
+    private final long[] blockEnds;
+
     private long blockStart;
 
     /** Whether the first file ends in mid-line at the checkpoint, if it is compressed. */
@@ -57,22 +58,28 @@ public final class OutputFiles implements AutoCloseable {
     private String landmark = "";
     private long noted = System.nanoTime();
     private boolean finished;
+    private boolean keepsCheckpoint;
+
+    /** Whether a record could not be decoded: so far, and among those of the checkpoint. */
+    private boolean hasUndecodable;
+
+    private boolean notesUndecodable;
 
     private OutputFiles(List<Path> paths, String command) {
         this.paths = List.copyOf(paths);
-        Path first = paths.get(0);
-        this.note = first.resolveSibling(first.getFileName() + ".resume");
+        this.note = Checkpoint.fileOf(paths.getFirst());
         this.command = command;
         this.resumable = paths.stream().noneMatch(AtomicFile::isDevice);
         this.base = new long[paths.size()];
         this.lengths = new long[paths.size()];
+        this.blockEnds = new long[paths.size()];
     }
 
     /** Opens one or more files. Resuming requires the same single-line command. */
     public static OutputFiles open(List<Path> paths, boolean resume, String command) throws IOException {
         OutputFiles opened = new OutputFiles(paths, command);
         if (opened.resumable && Files.exists(opened.note)) {
-            opened.requireOwnNote();
+            Checkpoint.requireOwn(opened.note);
             if (resume) {
                 opened.recall();
             }
@@ -108,41 +115,34 @@ public final class OutputFiles implements AutoCloseable {
         if (!files.resumable || !Files.exists(files.note)) {
             return false;
         }
-        files.requireOwnNote();
-        return !files.hasSameCommand(Files.readAllLines(files.note, StandardCharsets.UTF_8));
-    }
-
-    private boolean hasSameCommand(List<String> lines) {
-        return lines.size() > 1 && RecordLimit.removeFrom(lines.get(1)).equals(RecordLimit.removeFrom(command));
-    }
-
-    private void requireOwnNote() throws IOException {
-        byte[] head = (HEAD + "\n").getBytes(StandardCharsets.UTF_8);
-        try (InputStream in = Files.newInputStream(note)) {
-            if (!Arrays.equals(in.readNBytes(head.length), head)) {
-                throw new IOException(note + ": the run's checkpoint would replace this file (choose another name)");
-            }
-        }
+        Checkpoint.requireOwn(files.note);
+        return Checkpoint.read(files.note).filter(last -> last.isOf(command)).isEmpty();
     }
 
     private void recall() throws IOException {
-        List<String> lines = Files.readAllLines(note, StandardCharsets.UTF_8);
-        int size = 3 + lengths.length;
-        if (lines.size() != size && lines.size() != size + 1) {
-            throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
-        }
-        if (!hasSameCommand(lines)) {
+        Checkpoint last = Checkpoint.read(note)
+                .filter(read -> !read.isOf(command) || read.files().size() == paths.size())
+                .orElseThrow(() -> new InputException(
+                        note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume"));
+        if (!last.isOf(command)) {
             String found = "left by a run with other inputs, options or model";
             throw new InputException(note.toString(), 0, found, "the same command, or omit --resume");
         }
-        String[] counts = lines.get(2).split(" ", -1);
-        records = Long.parseLong(counts[0]);
-        failed = Long.parseLong(counts[1]);
-        lineOpen = counts.length > 2;
-        landmark = lines.size() > size ? lines.get(size) : "";
+        records = last.records();
+        failed = last.failed();
+        lineOpen = last.lineOpen();
+        hasUndecodable = last.hasUndecodable();
+        notesUndecodable = hasUndecodable;
+        landmark = last.landmark();
+        boolean isEnding = last.isEnding(paths.getFirst());
         for (int i = 0; i < base.length; i++) {
-            base[i] = Long.parseLong(lines.get(3 + i));
+            base[i] = last.files().get(i).length();
             lengths[i] = base[i];
+            if (isEnding && last.hasCompleted(paths.get(i))) {
+                // The run was interrupted as it ended. Its last step is undone, and it continues from the checkpoint.
+                Path file = AtomicFile.linked(paths.get(i));
+                Files.move(file, FileReplacement.partial(file), StandardCopyOption.REPLACE_EXISTING);
+            }
         }
     }
 
@@ -240,10 +240,11 @@ public final class OutputFiles implements AutoCloseable {
         records = allRecords;
         failed = allFailed;
         landmark = newLandmark;
+        notesUndecodable = hasUndecodable;
         for (int i = 0; i < lengths.length; i++) {
-            if (!compressed.containsKey(i)) {
-                lengths[i] = base[i] + outputs.get(i).accepted();
-            }
+            lengths[i] = compressed.containsKey(i)
+                    ? blockEnds[i]
+                    : base[i] + outputs.get(i).accepted();
         }
         if (resumable && System.nanoTime() - noted > EVERY) {
             flush();
@@ -256,8 +257,8 @@ public final class OutputFiles implements AutoCloseable {
         for (Map.Entry<Integer, CompressedOutput> file : compressed.entrySet()) {
             int i = file.getKey();
             try {
-                lengths[i] = base[i] + file.getValue().endBlock();
-                if (last && lengths[i] == 0) {
+                blockEnds[i] = base[i] + file.getValue().endBlock();
+                if (last && blockEnds[i] == 0) {
                     file.getValue().writeEmptyBlock();
                 }
             } catch (IOException e) {
@@ -275,14 +276,14 @@ public final class OutputFiles implements AutoCloseable {
     }
 
     private void note() throws IOException {
-        StringBuilder text = new StringBuilder(
-                HEAD + "\n" + command + "\n" + records + " " + failed + (lineOpen ? " open\n" : "\n"));
-        Arrays.stream(lengths).forEach(length -> text.append(length).append('\n'));
-        if (!landmark.isEmpty()) {
-            text.append(landmark).append('\n');
-        }
-        InputPermissions.OWNER.restrict(note); // the command may have private phrases
-        AtomicFile.write(note, text.toString());
+        note(Collections.nCopies(paths.size(), ""));
+    }
+
+    private void note(List<String> stamps) throws IOException {
+        List<Checkpoint.File> states = IntStream.range(0, lengths.length)
+                .mapToObj(i -> new Checkpoint.File(lengths[i], stamps.get(i)))
+                .toList();
+        new Checkpoint(command, records, failed, lineOpen, notesUndecodable, states, landmark).write(note);
         noted = System.nanoTime();
     }
 
@@ -309,21 +310,56 @@ public final class OutputFiles implements AutoCloseable {
         for (AtomicFile file : files) {
             file.sync();
         }
+        if (resumable && (files.size() > 1 || Files.exists(note))) {
+            noteCompletion();
+        }
         for (int i = files.size() - 1; i >= 0; i--) {
             files.get(i).complete();
         }
-        if (resumable) {
+        if (resumable && !keepsCheckpoint) {
             Files.deleteIfExists(note);
+        }
+    }
+
+    /** Lets a resumed run recognize the files that have got their final names. */
+    private void noteCompletion() throws IOException {
+        List<String> stamps = new ArrayList<>();
+        for (Path path : paths) {
+            stamps.add(Checkpoint.stamp(FileReplacement.partial(AtomicFile.linked(path))));
+        }
+        note(stamps);
+    }
+
+    /** Leaves the checkpoint after {@link #complete}, for the caller to {@linkplain Checkpoint#delete delete}. */
+    public void keepCheckpoint() {
+        keepsCheckpoint = true;
+    }
+
+    /** Notes that a record is missing from the output because it could not be decoded. Call it before {@link #done}. */
+    public synchronized void lackUndecodable() {
+        hasUndecodable = true;
+    }
+
+    /** Abandons a run that lacks such records, and throws, if its first file would replace one that has content. */
+    public void keepExistingIfUndecodable() throws IOException {
+        if (hasUndecodable) {
+            keepExisting(
+                    paths.getFirst(),
+                    "some records could not be decoded (to write the others, choose another name or delete it)");
         }
     }
 
     /** Abandons a run without any result, and throws, if it would replace a file that has content. */
     public void keepExisting() throws IOException {
         for (Path path : paths) {
-            if (!AtomicFile.isDevice(path) && Files.isRegularFile(path) && Files.size(path) > 0) {
-                discard();
-                throw new IOException(path + " was left unchanged, because every record failed");
-            }
+            keepExisting(path, "every record failed");
+        }
+    }
+
+    private void keepExisting(Path path, String cause) throws IOException {
+        if (!AtomicFile.isDevice(path) && Files.isRegularFile(path) && Files.size(path) > 0) {
+            discard();
+            throw new IOException(path + " was left unchanged, because " + cause);
         }
     }
 

@@ -56,8 +56,14 @@ class ReadingOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"classify -m MODEL", "clean -m MODEL --to text", "explain -m MODEL"})
-    void otherRowsThatAreNoneFailOrEndTheRun(String verb) {
+    @ValueSource(strings = {"classify -m MODEL", "clean -m MODEL --to text"})
+    void aRowWithoutTextIsNoError(String verb) {
+        assertThat(run(verb, " --strict").code()).isZero();
+    }
+
+    @Test
+    void aRowWithoutTextCannotBeExplained() {
+        String verb = "explain -m MODEL";
         Run counted = run(verb, "");
         assertThat(counted.code()).isEqualTo(1);
         assertThat(counted.err()).contains("done      6 records read, 1 failed (no paragraph)");

@@ -118,7 +118,8 @@ public final class ReadOptions implements Serializable {
     }
 
     /**
-     * Reads a row or JSON object without text as an article without paragraphs, instead of failing it.
+     * Reads a row, JSON object, line or text file without text as an article without paragraphs, instead of failing or
+     * skipping it.
      *
      * @param emptyRows true to enable it
      * @return the new options

@@ -144,7 +144,9 @@ final class ClassFolders {
                     continue; // its folder has been reported
                 }
                 String name = entry.getFileName().toString();
-                if (isHidden(relative) || (IGNORED_FILE.matcher(name).matches() && !Files.isDirectory(entry))) {
+                if (isHidden(relative)
+                        || FolderFiles.isRemovalLog(name)
+                        || (IGNORED_FILE.matcher(name).matches() && !Files.isDirectory(entry))) {
                     notices.skip("a hidden, system or documentation file", "", entry.toString());
                 } else {
                     entries.add(entry);

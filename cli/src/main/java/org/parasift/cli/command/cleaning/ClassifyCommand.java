@@ -85,7 +85,7 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!resume || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         boolean json = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
-        input.emptyRows = json;
+        input.emptyRows = true;
         check(!details || json, "--details requires --to jsonl or --to json");
         check(
                 to != PredictionFormat.LABELS || !model.hasDropThreshold(),
@@ -164,6 +164,9 @@ public final class ClassifyCommand extends ArticleCommand {
             return PredictionRecords.ERROR + "\n";
         }
         Article article = LabelledLines.withoutLabels(text).article();
+        if (article.paragraphs().isEmpty()) {
+            return "\n";
+        }
         return article.paragraphs().stream()
                 .map(paragraph -> multiLabel.predict(Article.of(article.id(), List.of(article.text(paragraph)))))
                 .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))

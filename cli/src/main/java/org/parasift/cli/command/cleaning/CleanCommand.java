@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ import org.parasift.cli.internal.recovery.Rejects;
 import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
+import org.parasift.cli.output.Checkpoint;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.AtomicFile;
@@ -97,7 +99,7 @@ public final class CleanCommand extends ArticleCommand {
             names = "--removed",
             paramLabel = "FILE",
             description =
-                    "Log the removed text as JSONL, with offsets, label, probability and reason, for 'restore' (default in place: a hidden file).")
+                    "Log the removed text as JSONL, with offsets, label, probability and reason, for 'restore' (default in place: NAME.parasift.removed, beside the input).")
     private @Nullable Path removed;
 
     @Option(
@@ -188,7 +190,7 @@ public final class CleanCommand extends ArticleCommand {
         check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(rejectsName), "--rejects requires a file or folder");
         rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
-        input.emptyRows = to != OutputFormat.TEXT;
+        input.emptyRows = true;
         List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, FILE_OPTIONS);
         if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
             // They are complete, and would count as inputs if they are in the folder.
@@ -228,11 +230,22 @@ public final class CleanCommand extends ArticleCommand {
         recovery = recoveryFiles();
         RunSummary runSummary = new RunSummary(console, summary, outcomes);
         try {
-            clean(read, runSummary);
+            if (resume && recovery.hasReplacedFile(describeRun())) {
+                console.complain(replacedFile + ": the interrupted run had already replaced it"
+                        + (page == null ? "" : ", so no report was written"));
+                TemplateCheckpoint.beside(Objects.requireNonNull(replacedFile), "")
+                        .delete();
+                isLogComplete = true;
+            } else {
+                clean(read, runSummary);
+            }
         } finally {
             InPlaceLog log = recovery.inPlace();
             if (log != null && isLogComplete && !writesToStandardError()) {
                 runSummary.tellUndo(log);
+            }
+            if (replacedFile != null && isLogComplete) {
+                Checkpoint.delete(replacedFile);
             }
         }
     }
@@ -416,17 +429,21 @@ public final class CleanCommand extends ArticleCommand {
     private RecoveryFiles recoveryFiles() throws IOException {
         InPlaceLog inPlace = null;
         if (replacedFile != null) {
-            inPlace = InPlaceLog.next(replacedFile, removed);
+            inPlace = newLog(replacedFile);
         } else if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
             inPlace = InPlaceLog.latest(folder, removed);
         } else if (folder != null && InPlaceCleaning.replacesInput(folder, input.names(), input.readOptions(), to)) {
-            inPlace = InPlaceLog.next(folder, removed);
+            inPlace = newLog(folder);
         }
         RecoveryFiles files = new RecoveryFiles(console, removed, inPlace, rejects, output.toFile() ? 1 : 0);
         check(
                 !files.wouldReplaceOnlyCopy(),
                 removed + ": --removed would overwrite " + OverwriteGuard.ONLY_COPY + " (choose another name)");
         return files;
+    }
+
+    private InPlaceLog newLog(Path target) throws IOException {
+        return resume ? InPlaceLog.resumed(target, removed) : InPlaceLog.next(target, removed);
     }
 
     private boolean isInPlace() {

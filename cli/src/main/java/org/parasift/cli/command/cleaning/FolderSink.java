@@ -54,7 +54,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         this.options = options;
         this.target = target;
         this.names = new FolderNames(target, cleaning.input().readOptions(), options.format());
-        this.earlier = new EarlierResults(target.files(), cleaning.input().readOptions());
+        this.earlier = new EarlierResults(target.files());
         this.spans = spans;
         this.run = run;
     }

@@ -1,5 +1,6 @@
 package org.parasift.cli.command.cleaning;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,10 @@ record RunSummary(Console console, CleaningSummary summary, ArticleOutcomes outc
     }
 
     /** Prints the command that undoes a run in place. */
-    void tellUndo(InPlaceLog log) {
+    void tellUndo(InPlaceLog log) throws IOException {
+        if (log.isInside()) {
+            console.complain(log.file() + " has the removed text; move or delete it before you share the folder");
+        }
         List<String> words = new ArrayList<>(Launcher.current().words());
         words.addAll(log.restoreArguments());
         console.say("to undo   " + ShellWords.line(words));

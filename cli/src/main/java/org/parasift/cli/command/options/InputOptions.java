@@ -48,11 +48,8 @@ public final class InputOptions extends ArticleOptions {
             description = "Reject files that decompress to more than N times their size (default: 200).")
     private int largestRatio = ReadSettings.DEFAULT.largestRatio();
 
-    /** Whether the output format can pass a row without text through. */
+    /** Whether a record without text is passed through. */
     public boolean emptyRows;
-
-    /** Whether the same holds for a line without text. */
-    public boolean blankLines;
 
     /** Whether rows that may or may not be paragraphs are read as separate texts, because the command needs no context. */
     public boolean ambiguousRows;
@@ -141,7 +138,6 @@ public final class InputOptions extends ArticleOptions {
     private ReadSettings complete(ReadSettings selected) {
         ReadSettings options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
-                .withBlankLines(blankLines)
                 .withAmbiguousRows(ambiguousRows)
                 .withMarkdown(markdown)
                 .withOutputs(outputs);

@@ -167,6 +167,9 @@ public final class SingleOutputOption {
         }
         try (OutputFiles files = OutputFiles.open(paths, resume, command.get())) {
             body.write(files);
+            if (toFile()) {
+                files.keepExistingIfUndecodable();
+            }
             files.complete();
         }
     }

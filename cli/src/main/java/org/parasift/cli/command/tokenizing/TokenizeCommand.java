@@ -62,7 +62,6 @@ public final class TokenizeCommand extends BaseCommand {
         check(!resume || output.toFile(), "--resume requires -o FILE");
         to = output.format(to, List.of(OutputFormat.values()));
         input.emptyRows = true;
-        input.blankLines = true;
         input.ambiguousRows = true;
         input.selectColumns(spec, console);
         output.write(console, List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);

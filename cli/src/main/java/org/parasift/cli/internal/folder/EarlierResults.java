@@ -8,8 +8,6 @@ import java.util.HashSet;
 import java.util.Set;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
 
 /**
  * Recognizes the results that an earlier in-place run wrote next to files that it could not replace, such as {@code a.docx.txt}.
@@ -18,15 +16,10 @@ import org.parasift.io.internal.input.InputDocuments;
  */
 public final class EarlierResults {
     private final OutputFolder folder;
-    private final ReadSettings options;
     private final Set<Path> files = new HashSet<>();
 
-    /** The file of an emptied article is read as a failure, which has no origin to compare. */
-    private final Set<InputDocument> failures = new HashSet<>();
-
-    public EarlierResults(OutputFolder folder, ReadSettings options) {
+    public EarlierResults(OutputFolder folder) {
         this.folder = folder;
-        this.options = options;
     }
 
     /** Returns whether an article's file already has this result, and remembers the file if so. */
@@ -40,18 +33,13 @@ public final class EarlierResults {
             return false; // the source is only linked into the folder, or is that file itself
         }
         files.add(file);
-        try (InputDocuments documents = InputDocuments.open(file, options)) {
-            if (documents.hasNext() && documents.next() instanceof InputDocument.Failed failure) {
-                failures.add(failure);
-            }
-        }
         return true;
     }
 
     /** Returns whether a record was read from a file that has been recognized. */
     public boolean contains(InputDocument document) {
         return document instanceof InputDocument.Text text
-                ? !files.isEmpty() && files.contains(Path.of(text.origin().file()))
-                : failures.contains(document);
+                && !files.isEmpty()
+                && files.contains(Path.of(text.origin().file()));
     }
 }

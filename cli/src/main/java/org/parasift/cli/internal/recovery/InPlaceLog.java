@@ -12,36 +12,71 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.output.Checkpoint;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.write.RemovalLog;
 import org.parasift.io.internal.write.Restorer;
 
 /**
- * The log that undoes a run in place. It is the file of {@code --removed}, or else a new hidden file, which no run reads as input. A
- * pipe or device does not count, because nothing shows that it stores what it is given.
+ * The log that undoes a run in place. It is the file of {@code --removed}, or else a new file beside the target, which no run reads
+ * as input. A pipe or device does not count, because nothing shows that it stores what it is given.
  *
  * @param target the file or folder that is cleaned in place
  */
 public record InPlaceLog(Path target, Path file) {
     /** Chooses the log of a run. An interrupted run has not created its log, so resuming chooses the same name. */
     public static InPlaceLog next(Path target, @Nullable Path named) throws IOException {
-        return new InPlaceLog(target, named != null && isFile(named) ? named : hidden(target, 1));
+        return new InPlaceLog(target, named != null && isFile(named) ? named : numbered(target, 1));
     }
 
     /** Returns the log of a run that was interrupted after it had completed that. */
     public static InPlaceLog latest(Path target, @Nullable Path named) throws IOException {
-        return new InPlaceLog(target, named != null && isFile(named) ? named : hidden(target, 0));
+        return new InPlaceLog(target, named != null && isFile(named) ? named : numbered(target, 0));
+    }
+
+    /** Chooses the log of a run with {@code --resume}, which continues the latest log if it was interrupted as it ended. */
+    public static InPlaceLog resumed(Path target, @Nullable Path named) throws IOException {
+        InPlaceLog latest = latest(target, named);
+        Path firstOutput = Files.isDirectory(target) ? latest.file : target;
+        return Checkpoint.hasCompleted(firstOutput, latest.file) ? latest : next(target, named);
     }
 
     private static boolean isFile(Path named) {
         return !OptionValues.isDash(named) && !AtomicFile.isDevice(named);
     }
 
-    private static Path hidden(Path target, int afterLast) throws IOException {
-        Path first = Files.isDirectory(target)
-                ? target.resolve(".parasift.removed.jsonl")
-                : target.resolveSibling(".parasift." + target.getFileName() + ".removed.jsonl");
+    private static Path numbered(Path target, int afterLast) throws IOException {
+        Path real = target.toRealPath();
+        Path first = folderFor(target, real).resolve(RemovalLog.nameFor(String.valueOf(real.getFileName())));
         return NumberedNames.of(first, Math.max(1, NumberedNames.last(first) + afterLast));
+    }
+
+    /** Returns the folder above the target, spelled as the user would, or else the target itself. */
+    private static Path folderFor(Path target, Path real) throws IOException {
+        Path above = real.getParent();
+        if (above == null || (Files.isDirectory(real) && !canHoldLog(above, real))) {
+            return target;
+        }
+        Path spelled = target.resolve("..").normalize(); // another folder if the target is reached through a link
+        return Files.exists(spelled) && Files.isSameFile(spelled, above) ? spelled : above;
+    }
+
+    /** Above a mounted folder, such as a container's volume, the log may not last as long as the folder. */
+    private static boolean canHoldLog(Path above, Path folder) {
+        if (!Files.isWritable(above) || !Files.isReadable(above)) {
+            return false;
+        }
+        try {
+            return Files.getFileStore(above).equals(Files.getFileStore(folder));
+        } catch (IOException e) {
+            return true; // some sandboxes list no mounts
+        }
+    }
+
+    /** Returns whether the log is in the folder that was cleaned, and would be shared with it. */
+    public boolean isInside() throws IOException {
+        return file.toRealPath().startsWith(target.toRealPath());
     }
 
     /** Returns the target's name in the log, which is the same however the user has spelled it. */

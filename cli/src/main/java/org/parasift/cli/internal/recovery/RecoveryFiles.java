@@ -9,12 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.output.Checkpoint;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.write.RemovalLog;
+import org.parasift.train.corpus.InputException;
 
 /**
  * The log and the rejects of {@code clean}. They hold the text that a run removes, so they are as private as its input, and are
@@ -69,6 +71,21 @@ public record RecoveryFiles(
                 : RemovalLog.isOfOther(namedLog, inPlace.replaced());
     }
 
+    /** Returns whether an interrupted run has replaced the file that is cleaned in place. Throws if it had another command. */
+    public boolean hasReplacedFile(String command) throws IOException {
+        if (inPlace == null || first == 0 || !Checkpoint.hasCompleted(inPlace.target(), inPlace.target())) {
+            return false;
+        }
+        if (OutputFiles.isOfOtherRun(List.of(inPlace.target()), command)) {
+            throw new InputException(
+                    inPlace.target().toString(),
+                    0,
+                    "already cleaned in place by a run with other options or another model",
+                    "the same command; to start again, first restore the file with the log of that run");
+        }
+        return true;
+    }
+
     /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
     public void failOnClosedPipe(@Nullable OutputFiles files, ReportOption report) {
         if (isEmpty() && !report.isWanted()) {
@@ -114,6 +131,7 @@ public record RecoveryFiles(
             files.awaitDelivery();
             if (first > 0) { // the lines for the files of a folder are checked one by one
                 requireRestorable(inPlace, files);
+                files.keepCheckpoint(); // until the user has been told how to undo the run
             }
         }
         keepEarlier();

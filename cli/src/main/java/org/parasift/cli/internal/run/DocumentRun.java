@@ -20,6 +20,7 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -289,6 +290,7 @@ public final class DocumentRun {
                 throw new IOException(failure.reason());
             }
             fail(failure.reason());
+            noteIfUndecodable(failure.reason(), input, files);
             if (done.read() instanceof InputDocument.Text text) {
                 sink.failed(text);
             }
@@ -307,6 +309,13 @@ public final class DocumentRun {
         }
     }
 
+    /** Keeps a run that has lost a record to its charset from replacing a good output, unless failures are accepted. */
+    static void noteIfUndecodable(String reason, InputOptions input, @Nullable OutputFiles files) {
+        if (files != null && !input.lenient() && TextDecoder.isUndecodable(reason)) {
+            files.lackUndecodable();
+        }
+    }
+
     /** Counts a record that could not be processed. */
     public void fail(String reason) {
         failed++;
@@ -322,7 +331,8 @@ public final class DocumentRun {
         }
         if (document instanceof InputDocument.Text text) {
             observer.accept(text);
-            if (text.origin().format() == Format.TEXT) {
+            if (text.origin().format() == Format.TEXT
+                    && !text.article().paragraphs().isEmpty()) {
                 layouts.merge(Layout.of(text.article()), 1L, Long::sum);
             }
         }

@@ -25,8 +25,8 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 
 /**
- * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A line
- * that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
+ * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A blank
+ * line gives an empty one, and one that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
  */
 public final class LineRun {
     private final Console console;
@@ -153,6 +153,7 @@ public final class LineRun {
         }
         done.failures.forEach(console.counts()::fail);
         done.failures.forEach(console::complain);
+        done.failures.forEach(reason -> DocumentRun.noteIfUndecodable(reason, input, files));
         failed += done.failures.size();
         hasUnreadRest |= done.failures.stream().anyMatch(IoMessages::leavesRestUnread);
         replaced += done.replaced;
@@ -181,7 +182,8 @@ public final class LineRun {
     private void label(LineCursor cursor, Labelled done) {
         done.records++;
         try {
-            done.lines.append(labelLine.apply(LabelledLines.text(cursor.text())));
+            String text = LabelledLines.text(cursor.text());
+            done.lines.append(text.isEmpty() ? "\n" : labelLine.apply(text));
         } catch (InvalidInputException e) {
             fail(done, String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError e) {

@@ -327,11 +327,11 @@ class ExportHeadlineTest {
     void aRunOverExportsIsResumed() throws IOException {
         Path folder = root.resolve("in");
         export("in/a.txt");
-        Files.createFile(folder.resolve("blank.txt"));
+        Files.writeString(folder.resolve("blank.html"), "<html></html>");
         export("in/c.txt");
         Path table = root.resolve("clean.csv");
         String[] clean = {"clean", folder.toString(), "-o", table.toString(), "--resume"};
-        Run.interruptAtMessage(root, "blank.txt", clean);
+        Run.interruptAtMessage(root, "blank.html", clean);
         Run.in(root, "", (Object[]) clean);
         assertThat(table)
                 .hasContent(Run.in(root, "", "clean", folder, "--to", "csv").out());

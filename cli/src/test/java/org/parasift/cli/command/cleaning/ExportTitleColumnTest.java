@@ -129,11 +129,11 @@ class ExportTitleColumnTest {
     @Test
     void aResumedRunKeepsItsColumns() throws IOException {
         write("in/a.txt", STORY);
-        write("in/blank.txt", "");
+        write("in/blank.html", "<html></html>");
         Files.copy(FACTIVA, root.resolve("in/c.html"));
         Path table = root.resolve("predictions.csv");
         String[] classify = {"classify", root.resolve("in").toString(), "-o", table.toString(), "--resume"};
-        Run.interruptAtMessage(root, "blank.txt", classify);
+        Run.interruptAtMessage(root, "blank.html", classify);
         assertThat(table).doesNotExist();
         Run.in(root, "", (Object[]) classify);
         assertThat(table)

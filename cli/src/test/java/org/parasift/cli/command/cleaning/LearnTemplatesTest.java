@@ -97,7 +97,7 @@ class LearnTemplatesTest {
         interruptAtTheFirstFailure(words(command, here));
         assertThat(here.resolve("articles/a0.txt")).content().contains(FOOTER);
         Run.in(root, "", (Object[]) words(command + " --resume", here));
-        Path log = here.resolve("articles/.parasift.removed.jsonl");
+        Path log = here.resolve("articles.parasift.removed");
         assertThat(footers(Files.readString(log))).isEqualTo(ARTICLES);
         Files.delete(log);
         assertThat(contents(here).toString()).doesNotContain(FOOTER, ".parasift");
@@ -123,7 +123,7 @@ class LearnTemplatesTest {
         for (int i = 0; i < ARTICLES; i++) {
             Files.writeString(articles.resolve((i < ARTICLES - 2 ? "a" : "c") + i + ".txt"), SiteSamples.article(i));
         }
-        Files.writeString(articles.resolve("blank.txt"), "");
+        Files.writeString(articles.resolve("blank.html"), "<html></html>");
         return root.resolve(name);
     }
 
@@ -135,7 +135,7 @@ class LearnTemplatesTest {
 
     /** Ends a run when it reports the blank file. */
     private void interruptAtTheFirstFailure(String[] words) {
-        Run.interruptAtMessage(root, "blank.txt", words);
+        Run.interruptAtMessage(root, "blank.html", words);
     }
 
     /** Returns the files of a folder by name, without the folder's own name in their texts. */

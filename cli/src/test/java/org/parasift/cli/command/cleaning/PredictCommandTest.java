@@ -163,7 +163,7 @@ class PredictCommandTest {
     void aBlankLineKeepsItsPlace() {
         assertThat(predict("a goal\n\na treaty\n", "--from", "lines", "--to", "labels")
                         .out())
-                .isEqualTo("sport\nERROR\nworld\n");
+                .isEqualTo("sport\n\nworld\n");
     }
 
     @Test
@@ -172,15 +172,14 @@ class PredictCommandTest {
                 folder.resolve("texts.txt"), "a goal\r\n__label__sport a treaty\n\n<b>a goal</b>\n".repeat(3));
         for (Path input : List.of(file, folder)) {
             Run run = Run.in(root, "", "predict", input, "-m", model, "--from", "lines", "--to", "labels");
-            assertThat(run.out()).isEqualTo("sport\nworld\nERROR\nsport\n".repeat(3));
-            assertThat(run.code()).isEqualTo(1);
-            assertThat(run.err()).contains("texts.txt:3: a blank line");
+            assertThat(run.out()).isEqualTo("sport\nworld\n\nsport\n".repeat(3));
+            assertThat(run.code()).isZero();
         }
     }
 
     @Test
     void strictWritesTheLabelsBeforeTheFirstBadLine() {
-        Run run = predict("a goal\n\na treaty\n", "--from", "lines", "--to", "labels", "--strict");
+        Run run = predict("a goal\nbad \0\na treaty\n", "--from", "lines", "--to", "labels", "--strict");
         assertThat(run.out()).isEqualTo("sport\n");
         assertThat(run.code()).isEqualTo(1);
     }
@@ -189,7 +188,8 @@ class PredictCommandTest {
     @ValueSource(strings = {"predict", "classify"})
     void linesThatAllFailLeaveAnExistingOutput(String command) throws IOException {
         Path labels = Files.writeString(folder.resolve("labels.txt"), "earlier\n");
-        Run run = Run.in(root, "\n\n", command, "-", "-m", model, "--from", "lines", "--to", "labels", "-o", labels);
+        Run run = Run.in(
+                root, "bad \0\nbad \0\n", command, "-", "-m", model, "--from", "lines", "--to", "labels", "-o", labels);
         assertThat(run.code()).isEqualTo(1);
         assertThat(labels).hasContent("earlier");
     }

@@ -171,7 +171,6 @@ class PressExportTest {
         var first = FolderState.of(folder);
         assertThat(succeed("clean", folder, "--out-dir", folder, option).err())
                 .contains("already written by an earlier run", "read      7 articles");
-        Files.delete(folder.resolve(".parasift.removed-2.jsonl"));
         assertThat(FolderState.of(folder)).isEqualTo(first);
     }
 
@@ -182,10 +181,11 @@ class PressExportTest {
         String[] clean = {"clean", folder.toString(), "--out-dir", folder.toString(), "--removed", log, "--resume"};
         succeed((Object[]) clean);
         var first = FolderState.of(folder);
-        Path blank = Files.createFile(folder.resolve("march/Factiva.html_0.txt")); // between a source and its results
+        // It sorts between a source and its results.
+        Path broken = Files.writeString(folder.resolve("march/Factiva.html_0.txt"), "A NUL \0 fails the record.");
         Run.interruptAtMessage(root, "html_0.txt", clean);
         assertThat(Run.in(root, "", (Object[]) clean).err()).contains(" 1 failed");
-        Files.delete(blank);
+        Files.delete(broken);
         assertThat(FolderState.of(folder)).isEqualTo(first);
         assertThat(Path.of(log)).content().doesNotContain("html_1");
         succeed("restore", folder, "--out-dir", folder, "--removed", root.resolve("log-2.jsonl"));
@@ -193,17 +193,17 @@ class PressExportTest {
 
     @Test
     void aResultThatSortsBeforeItsSourceIsAnInputOfTheSecondRun() throws IOException {
-        Files.writeString(root.resolve("news.jsonl"), """
+        Path folder = Files.createDirectory(root.resolve("in"));
+        Files.writeString(folder.resolve("news.jsonl"), """
                 {"id": "1", "text": "The envoys met in Vienna."}
                 {"id": "2", "text": "Advertisement"}
                 {"id": "x", "text": "Advertisement"}
                 """);
-        Object[] clean = {"clean", root, "--out-dir", root, "--keep", "envoys", "--drop", "advertisement"};
+        Object[] clean = {"clean", folder, "--out-dir", folder, "--keep", "envoys", "--drop", "advertisement"};
         succeed(clean);
-        var first = FolderState.of(root);
-        assertThat(Run.in(root, "", clean).err()).contains("2.txt: no paragraph", " 1 failed", "read      4 articles");
-        Files.delete(root.resolve(".parasift.removed-2.jsonl"));
-        assertThat(FolderState.of(root)).isEqualTo(first);
+        var first = FolderState.of(folder);
+        assertThat(succeed(clean).err()).contains("read      5 articles");
+        assertThat(FolderState.of(folder)).isEqualTo(first);
     }
 
     @Test

@@ -129,8 +129,8 @@ class FolderResumeTest {
     void filesOfTheRunBeforeTheInterruptedOneAreWrittenAgain() throws IOException {
         clean("").succeeded();
         Files.setLastModifiedTime(root.resolve("out/z.txt"), FileTime.fromMillis(1_000_000_000_000L));
-        write("in/blank.txt", "");
-        Run.interruptAtMessage(root, "blank.txt", words("--any-topic"));
+        write("in/blank.html", "<html></html>");
+        Run.interruptAtMessage(root, "blank.html", words("--any-topic"));
         write("out/a.txt", KEPT);
 
         clean("--any-topic --resume");
@@ -256,10 +256,11 @@ class FolderResumeTest {
     }
 
     @Test
-    void theFolderHasOnlyTheResults() throws IOException {
+    void theFolderHasOnlyTheResultsAndTheirList() throws IOException {
         assumeTrue(Files.getFileStore(root).supportsFileAttributeView("user"), "needs extended attributes");
         clean("").succeeded();
-        assertThat(root.resolve("out").toFile().list()).containsExactlyInAnyOrder("a.txt", "z.txt");
+        assertThat(root.resolve("out").toFile().list())
+                .containsExactlyInAnyOrder("a.txt", "z.txt", ".parasift.results");
     }
 
     @Test

@@ -35,7 +35,6 @@ import org.parasift.cli.testing.Samples;
 @DisabledOnOs(OS.WINDOWS)
 @Tag("ci")
 class InPlaceCombinationsTest {
-    private static final String HIDDEN_LOG = ".parasift.removed.jsonl";
     private static final String EARLIER_LOG = "kept the earlier";
 
     @TempDir
@@ -127,7 +126,7 @@ class InPlaceCombinationsTest {
         if (fault != Fault.NONE) {
             resume(folder, flags, fault == Fault.POWER_FAILURE || fault == Fault.EDITED);
         }
-        assertThat(withoutLog(folder)).as("resumed").isEqualTo(withoutLog(twin));
+        assertThat(FolderState.of(folder.path())).as("resumed").isEqualTo(FolderState.of(twin.path()));
         assertRestores(folder, originals);
     }
 
@@ -162,8 +161,7 @@ class InPlaceCombinationsTest {
 
         if (Files.exists(log)) {
             run.succeeded();
-            String hidden = input.equals(news) ? HIDDEN_LOG : ".parasift." + input.getFileName() + ".removed.jsonl";
-            Files.delete(news.resolve(hidden));
+            Files.delete(ownLog(input));
             assertThat(FolderState.of(news)).as("cleaned").isNotEqualTo(originals);
             Run.in(root, "", "restore", input, output, "--removed", log).succeeded();
             assertThat(FolderState.of(news)).as("restored").isEqualTo(originals);
@@ -260,16 +258,13 @@ class InPlaceCombinationsTest {
         }
     }
 
-    /** The log has the folder's path in the cause of a failure. */
-    private static Map<String, FolderState.File> withoutLog(RandomFolder folder) throws IOException {
-        Map<String, FolderState.File> files = FolderState.of(folder.path());
-        files.remove(HIDDEN_LOG);
-        return files;
+    private static Path ownLog(Path cleaned) {
+        return Path.of(cleaned + ".parasift.removed");
     }
 
     private static void assertCleaned(RandomFolder folder, Map<String, FolderState.File> originals, List<String> flags)
             throws IOException {
-        Map<String, FolderState.File> cleaned = withoutLog(folder);
+        Map<String, FolderState.File> cleaned = FolderState.of(folder.path());
         cleaned.remove("b-page.txt");
         assertThat(cleaned).containsOnlyKeys(originals.keySet());
         for (String name : folder.articles()) {
@@ -291,10 +286,10 @@ class InPlaceCombinationsTest {
     }
 
     private void assertRestores(RandomFolder folder, Map<String, FolderState.File> originals) throws IOException {
-        Path hidden = folder.path().resolve(HIDDEN_LOG);
+        Path own = ownLog(folder.path());
         Path log = folder.path().resolveSibling("log.jsonl");
-        if (Files.exists(hidden)) {
-            Files.move(hidden, log);
+        if (Files.exists(own)) {
+            Files.move(own, log);
         }
         for (int repeats = 0; repeats < 2; repeats++) {
             Run.in(root, "", "restore", folder.path(), "--out-dir", folder.path(), "--removed", log)

@@ -44,14 +44,14 @@ class InPlaceRecoveryTest {
         for (String name : new String[] {"a1.txt", "a2.txt", "b/a3.txt", "z.txt"}) {
             Files.writeString(folder.resolve(name), STORY + PROMPT);
         }
-        Files.writeString(folder.resolve("m-blank.txt"), "");
+        Files.writeString(folder.resolve("m-blank.html"), "<html></html>");
         originals = articles();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"log.jsonl --resume", "log.jsonl.gz --resume", "log.jsonl"})
     void anInterruptedRunLeavesTheFolderUnchanged(String log) throws IOException {
-        Run.interruptAtMessage(root, "m-blank.txt", words(CLEAN_FOLDER + log));
+        Run.interruptAtMessage(root, "m-blank.html", words(CLEAN_FOLDER + log));
         assertThat(articles()).containsAllEntriesOf(originals);
 
         assertThat(run(CLEAN_FOLDER + log).code()).isZero();
@@ -88,7 +88,7 @@ class InPlaceRecoveryTest {
     @Test
     void aFileThatIsEditedDuringTheRunIsNotReplaced() throws IOException {
         Run.Action edit = () -> Files.writeString(root.resolve("in/a1.txt"), "edited");
-        Run early = Run.atMessage(root, "m-blank.txt", edit, words(CLEAN_FOLDER + "log.jsonl"));
+        Run early = Run.atMessage(root, "m-blank.html", edit, words(CLEAN_FOLDER + "log.jsonl"));
         assertThat(early.err()).contains("a1.txt: changed during the run, so no file was replaced");
         assertThat(articles()).containsEntry("a1.txt", "edited").containsEntry("a2.txt", STORY + PROMPT);
 
@@ -102,7 +102,7 @@ class InPlaceRecoveryTest {
     @Test
     void resumeContinuesWhereTheRunEnded() throws IOException {
         String command = "clean @/in --out-dir @/in --any-topic --lenient --threads 1 --resume";
-        Run.interruptAtMessage(root, "m-blank.txt", words(command));
+        Run.interruptAtMessage(root, "m-blank.html", words(command));
         Path staging = root.resolve("in/.parasift.pending");
         assertThat(Files.getPosixFilePermissions(staging)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
         Path staged = Files.createLink(root.resolve("staged"), staging.resolve("0"));
@@ -110,14 +110,14 @@ class InPlaceRecoveryTest {
         assertThat(run(command).code()).isZero();
 
         assertThat(Files.isSameFile(staged, root.resolve("in/a1.txt"))).isTrue();
-        Files.move(root.resolve("in/.parasift.removed.jsonl"), root.resolve("log.jsonl"));
+        Files.move(root.resolve("in.parasift.removed"), root.resolve("log.jsonl"));
         assertCleanedAndRestorable("log.jsonl");
     }
 
     @Test
     void resumeWithOtherOptionsIsRefused() throws IOException {
         String command = "clean @/in --out-dir @/in --any-topic --lenient --threads 1";
-        Run.interruptAtMessage(root, "m-blank.txt", words(command + " --drop minister"));
+        Run.interruptAtMessage(root, "m-blank.html", words(command + " --drop minister"));
         assertThat(run(command + " --resume").err()).contains("other inputs, options or model");
         assertThat(run(command).code()).isZero();
         assertThat(articles()).containsEntry("a1.txt", STORY);
@@ -221,8 +221,8 @@ class InPlaceRecoveryTest {
         Files.writeString(Files.createDirectory(root.resolve("food")).resolve("cake.txt"), RECIPE);
         String command = "clean @/food --out-dir @/food --removed @/log.jsonl";
         run(command);
-        assertThat(run(command).err()).contains("no paragraph", "log.jsonl was left unchanged");
-        assertThat(root.resolve("log.jsonl")).content().contains(RECIPE);
+        assertThat(run(command).code()).isZero();
+        assertThat(root.resolve("log-2.jsonl")).content().contains(RECIPE);
     }
 
     @Test
@@ -250,7 +250,7 @@ class InPlaceRecoveryTest {
 
     private void assertCleanedAndRestorable(String log) throws IOException {
         assertThat(articles()).containsOnlyKeys(originals.keySet());
-        assertThat(articles().values()).containsOnly(STORY, "");
+        assertThat(articles().values()).containsOnly(STORY, "<html></html>");
         run("restore @/in --out-dir @/in --removed @/" + log);
         assertThat(articles()).isEqualTo(originals);
     }

@@ -22,7 +22,7 @@ import org.parasift.cli.testing.Samples;
  */
 record RandomFolder(Path path, List<String> articles) {
     /** A blank file, about which {@code clean} prints a message when it gets there. */
-    static final String BLANK = "m-blank.txt";
+    static final String BLANK = "m-blank.html";
 
     /** An article that every folder has, and that is read and replaced last. */
     static final String LAST = "zz.txt";

@@ -1,6 +1,7 @@
 package org.parasift.cli.internal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,9 +69,7 @@ class InPlaceLogTest {
         Run first = run("clean @/in --out-dir @/in --any-topic").succeeded();
         Run second =
                 run("clean @/in --out-dir @/in --any-topic --drop sanctions").succeeded();
-        assertThat(second.err())
-                .contains("2 articles", ".parasift.removed-2.jsonl")
-                .doesNotContain("skipped");
+        assertThat(second.err()).contains("2 articles", "in.parasift-2.removed").doesNotContain("skipped");
 
         undo(second);
         undo(first);
@@ -78,10 +77,56 @@ class InPlaceLogTest {
         assertThat(Files.readString(root.resolve("in/a.txt"))).isEqualTo(ARTICLE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"@/in", "@/in/.", "@/in/../in/", "@/link"})
+    void theLogLiesBesideTheFolderHoweverThatIsSpelled(String folder) throws IOException {
+        Files.createSymbolicLink(root.resolve("link"), root.resolve("in"));
+
+        run("clean " + folder + " --out-dir " + folder).succeeded();
+
+        assertThat(root.resolve("in").toFile().list()).containsExactlyInAnyOrder("a.txt", "b.txt");
+        assertThat(root.resolve("in.parasift.removed")).content().contains("striker");
+    }
+
+    @Test
+    void theLogLiesInTheFolderIfItsParentIsNotWritable() throws IOException {
+        Path folder = Files.createDirectories(root.resolve("locked/in"));
+        write("locked/in/b.txt", Samples.FOOTBALL);
+        assumeTrue(root.resolve("locked").toFile().setWritable(false) && !Files.isWritable(root.resolve("locked")));
+
+        Run clean = run("clean @/locked/in --out-dir @/locked/in").succeeded();
+
+        assertThat(clean.err()).contains(folder.resolve("in.parasift.removed") + " has the removed text");
+        undo(clean);
+        assertThat(folder.resolve("b.txt")).hasContent(Samples.FOOTBALL);
+    }
+
+    @Test
+    void aRunOverTheParentDoesNotReadTheLog() {
+        run("clean @/in --out-dir @/in").succeeded();
+
+        for (String inputs : List.of("@", "@/in @/in.parasift.removed")) {
+            Run later = run("clean " + inputs + " --any-topic --to text").succeeded();
+            assertThat(later.out()).doesNotContain("striker");
+            assertThat(later.err()).contains("2 articles");
+        }
+    }
+
+    @Test
+    void theHiddenLogOfAnEarlierReleaseIsStillRead() throws IOException {
+        run("clean @/in --out-dir @/in").succeeded();
+        Files.move(root.resolve("in.parasift.removed"), root.resolve("in/.parasift.removed.jsonl"));
+
+        run("restore @/in --out-dir @/in --removed @/in/.parasift.removed.jsonl")
+                .succeeded();
+
+        assertThat(root.resolve("in/b.txt")).hasContent(Samples.FOOTBALL);
+    }
+
     @Test
     void theCommandIsQuotedForTheShell() throws IOException {
         Path file = write("Ghana's deal.txt", ARTICLE);
-        Path log = root.resolve(".parasift.Ghana's deal.txt.removed.jsonl");
+        Path log = root.resolve("Ghana's deal.txt.parasift.removed");
         String expected = ShellWords.line(List.of("restore", "" + file, "-o", "" + file, "--removed", "" + log));
         assertThat(Run.in(root, "", "clean", file, "-o", file).err()).endsWith(expected + "\n");
     }

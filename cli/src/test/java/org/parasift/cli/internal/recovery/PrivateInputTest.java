@@ -74,9 +74,9 @@ class PrivateInputTest {
     @Test
     void anInterruptedRunLeavesNothingReadable() throws IOException {
         chmod("in/a.txt", PRIVATE);
-        Files.createFile(root.resolve("in/blank.txt"));
+        Files.writeString(root.resolve("in/blank.html"), "<html></html>");
         Run.interruptAtMessage(
-                root, "blank.txt", clean("@/in -o @/out --learn-templates --removed @/log --rejects @/r.jsonl"));
+                root, "blank.html", clean("@/in -o @/out --learn-templates --removed @/log --rejects @/r.jsonl"));
         for (String name :
                 List.of("log.parasift.partial", "r.jsonl.parasift.partial", "out.resume", ".parasift.out.templates")) {
             assertThat(mode(name)).as(name).isEqualTo(PRIVATE);

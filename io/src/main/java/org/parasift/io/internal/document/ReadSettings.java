@@ -32,8 +32,6 @@ public final class ReadSettings implements Serializable {
         WHOLE_RECORDS,
         /** Table rows keep all their columns, as a JSON object. */
         COLUMNS,
-        /** A line of {@link Format#LINES} without text is an article without paragraphs, not a failed record. */
-        BLANK_LINES,
         /** A table row without any value is a record, instead of being skipped. */
         BLANK_ROWS,
         /** Paragraph rows stay one record each, which has the whole article, its first row and then its own. */
@@ -119,14 +117,6 @@ public final class ReadSettings implements Serializable {
 
     public ReadSettings withColumns(boolean isSet) {
         return with(Flag.COLUMNS, isSet);
-    }
-
-    public boolean blankLines() {
-        return flags.contains(Flag.BLANK_LINES);
-    }
-
-    public ReadSettings withBlankLines(boolean isSet) {
-        return with(Flag.BLANK_LINES, isSet);
     }
 
     public boolean blankRows() {
@@ -270,7 +260,6 @@ public final class ReadSettings implements Serializable {
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
                 + (rowsInContext() ? ", rowsInContext" : "")
-                + (blankLines() ? ", blankLines" : "")
                 + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }

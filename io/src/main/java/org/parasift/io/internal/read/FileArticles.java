@@ -40,7 +40,7 @@ final class FileArticles extends DocumentReader {
     private final InputStream in;
     private final String folder;
     private final FileId fileId;
-    private final boolean skipsEmpty;
+    private final boolean isListed;
     private final Format format;
     private final Deque<InputDocument> documents = new ArrayDeque<>();
     private boolean done;
@@ -52,7 +52,7 @@ final class FileArticles extends DocumentReader {
         this.in = in;
         this.folder = source.folder();
         this.fileId = source.id();
-        this.skipsEmpty = source.skipsEmpty();
+        this.isListed = source.isListed();
         this.format = format;
     }
 
@@ -265,13 +265,25 @@ final class FileArticles extends DocumentReader {
     }
 
     private void add(String id, String text, Origin origin) {
-        if (skipsEmpty && text.isBlank()) {
-            notices.skip("an empty Word file", "", InputFiles.shown(name));
-            return;
+        boolean isBlank = ParagraphSplitter.trim(text).isEmpty();
+        if (isBlank && options.emptyRows() && mayBeBlank(id, origin)) {
+            documents.add(new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin));
+        } else if (isBlank && isListed && (format == Format.DOCX || mayBeBlank(id, origin))) {
+            notices.skip(format == Format.DOCX ? "an empty Word file" : "a blank text", "", InputFiles.shown(name));
+        } else {
+            documents.add(InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
         }
-        documents.add(
-                options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(id(0, 1))
-                        ? new InputDocument.Text(id, ParagraphSplitter.split(id, ""), origin)
-                        : InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
+    }
+
+    /**
+     * Returns whether a blank text hides nothing: it is one of a file's records, or a text file such as the result for an off-topic
+     * article. Markup may hold text that was not found, and standard input is empty if the command before it has failed.
+     */
+    private boolean mayBeBlank(String id, Origin origin) {
+        return switch (format) {
+            case XML -> !id.equals(id(0, 1));
+            case TEXT -> origin.rows().isEmpty() && !name.equals(InputFiles.STANDARD_INPUT);
+            default -> false;
+        };
     }
 }

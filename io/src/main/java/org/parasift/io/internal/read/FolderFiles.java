@@ -52,6 +52,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
             Pattern.compile("(README|LICEN[CS]E|NOTICE|COPYING|COPYRIGHT|AUTHORS"
                     + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
 
+    /** The log of a run in place, which later runs number, and the files from which it is resumed. */
+    private static final Pattern REMOVAL_LOG =
+            Pattern.compile("\\.parasift(-[0-9]+)?\\.removed(\\.(gz|zst|xz|resume|parasift\\.partial))?$");
+
     private static final Pattern RTF_SUFFIX = Pattern.compile("(?i)\\.rtf(\\.(gz|zst|xz|br))?$");
 
     /** Tables in a folder usually hold labels, so they are read only if they or their format are named. */
@@ -71,16 +75,16 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
      * A file to read.
      *
      * @param folder its subfolder within the input folder, with a slash after each name
-     * @param skipsEmpty true for a Word file in a folder, where file managers create empty ones
+     * @param isListed whether it was found in a folder, where file managers and earlier runs create empty files
      */
-    public record Entry(String name, String folder, boolean skipsEmpty, FileId id) {
+    public record Entry(String name, String folder, boolean isListed, FileId id) {
         public Entry(String name, String folder) {
             this(name, folder, false, FileId.BY_NAME);
         }
 
         /** Returns a copy with the file's id, if it has one among those that {@link FileIds} chose. */
         public Entry identified(Map<String, FileId> ids) {
-            return new Entry(name, folder, skipsEmpty, ids.getOrDefault(name, id));
+            return new Entry(name, folder, isListed, ids.getOrDefault(name, id));
         }
     }
 
@@ -115,7 +119,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
-                .map(file -> new Entry(file, found.between(file), isWord(file), FileId.BY_NAME))
+                .map(file -> new Entry(file, found.between(file), true, FileId.BY_NAME))
                 .toList();
     }
 
@@ -179,11 +183,17 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     /** Returns whether a file with this name is ignored in every format. */
     public static boolean isIgnored(String name) {
         return isIgnoredFolder(name)
+                || isRemovalLog(name)
                 || (name.startsWith(OFFICE_LOCK_PREFIX)
                         && OFFICE_SUFFIX.matcher(name).find())
                 || NO_ARTICLES.contains(name)
                 || COMMIT_MARKER.matcher(name).matches()
                 || ABOUT_THE_FOLDER.matcher(name).matches();
+    }
+
+    /** Returns whether a name is one that a run in place gives its log. */
+    public static boolean isRemovalLog(String name) {
+        return name.contains(".parasift") && REMOVAL_LOG.matcher(name).find();
     }
 
     /** Returns whether a file is the lock that Word keeps beside any open file. {@code ~$5bn deal.txt} may be an article. */
@@ -237,7 +247,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     }
 
     private void ignore(Path entry) {
-        if (!name(entry).startsWith(".parasift.")) {
+        if (!name(entry).startsWith(".parasift.") && !isRemovalLog(name(entry))) {
             ignored.add(entry);
         }
     }

@@ -45,7 +45,9 @@ public final class LabelledLines {
     /** Returns the record that the line would give without its labels. */
     public static InputDocument.Text withoutLabels(InputDocument.Text record) {
         String line = record.article().text();
-        return record.origin().format() == Format.LINES && FastTextLine.hasLabel(line)
+        return record.origin().format() == Format.LINES
+                        && FastTextLine.hasLabel(line)
+                        && !record.article().paragraphs().isEmpty()
                 ? new InputDocument.Text(record.id(), Article.of(record.id(), List.of(text(line))), record.origin())
                 : record;
     }

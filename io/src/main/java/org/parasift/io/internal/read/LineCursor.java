@@ -67,20 +67,8 @@ public final class LineCursor {
         return Arrays.copyOfRange(batch.bytes(), start, next);
     }
 
-    /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, not text, or blank apart from labels. */
+    /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large or not text. */
     public String text() {
-        String text = trimmed();
-        if (text.isEmpty()) {
-            throw new InvalidInputException(batch.name(), line, "a blank line", "a text");
-        }
-        if (LabelledLines.text(text).isEmpty()) {
-            throw new InvalidInputException(batch.name(), line, "a line of only fastText labels", "a text");
-        }
-        return text;
-    }
-
-    /** Like {@link #text}, but accepts a line that is blank apart from labels. */
-    String trimmed() {
         if (end - start > batch.largest()) {
             String found = "a record of more than " + batch.largest() + " bytes";
             throw new InvalidInputException(batch.name(), line, found, "less; see --largest-record");

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
@@ -13,7 +14,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 
-/** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
+/** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record. A blank one is skipped, unless empty records are wanted. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
     private final String idPrefix;
@@ -27,6 +28,18 @@ final class Lines extends DocumentReader {
 
     @Override
     public @Nullable InputDocument next() throws IOException {
+        InputDocument next = nextLine();
+        while (!options.emptyRows()
+                && next instanceof InputDocument.Text line
+                && line.article().paragraphs().isEmpty()) {
+            notices.skip(
+                    "a line without text", "", Objects.requireNonNull(cursor).place());
+            next = nextLine();
+        }
+        return next;
+    }
+
+    private @Nullable InputDocument nextLine() throws IOException {
         while (cursor == null || !cursor.advance()) {
             LineBatches.Batch batch = batches.next();
             if (batch == null) {
@@ -42,7 +55,7 @@ final class Lines extends DocumentReader {
         String id = idPrefix + cursor.line();
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
-            String text = options.blankLines() ? cursor.trimmed() : cursor.text();
+            String text = cursor.text();
             return new InputDocument.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
             return new InputDocument.Failed(

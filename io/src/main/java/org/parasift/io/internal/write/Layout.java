@@ -19,15 +19,15 @@ public enum Layout {
     /**
      * Determines the layout of an article.
      *
-     * @param article an article with at least one paragraph
+     * @param article an article; a blank one counts as one paragraph
      * @return its layout
      */
     public static Layout of(Article article) {
         List<Paragraph> paragraphs = article.paragraphs();
-        int blocks = paragraphs.getLast().block() + 1;
-        if (paragraphs.size() == 1) {
+        if (paragraphs.size() <= 1) {
             return ONE_PARAGRAPH;
         }
+        int blocks = paragraphs.getLast().block() + 1;
         return blocks == paragraphs.size() ? BLANK_LINES : blocks == 1 ? BARE_NEWLINES : BOTH;
     }
 

@@ -42,7 +42,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
             case CSV, TSV -> table(false).rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
             case TEXT -> aligned(text, unit.rows(text, result), unit);
-            case LABELS -> labels(unit.rows(result));
+            case LABELS -> result.verdicts().isEmpty() ? "\n" : labels(unit.rows(result));
         };
     }
 

@@ -45,7 +45,10 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
                     row.text());
             lines.append(row(unit, values, row.reason(), title));
         }
-        return lines.toString();
+        // A blank text still gets a row, so that every id of the input is in the output.
+        return lines.isEmpty()
+                ? row(unit, List.of(document.id(), "", "", "", "", "", "", "", ""), "", title)
+                : lines.toString();
     }
 
     String row(InputDocument.Failed failure, PredictionUnit unit) {

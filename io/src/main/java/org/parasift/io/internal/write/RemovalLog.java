@@ -30,6 +30,11 @@ public enum RemovalLog {
     /** The bytes in which to look for the first article. Records that failed may precede it. */
     private static final int HEAD = 1 << 20;
 
+    /** Returns the name for the log of a file or folder. It has no format's suffix, so that {@code *.jsonl} does not match it. */
+    public static String nameFor(String replaced) {
+        return replaced + ".parasift.removed";
+    }
+
     /** Adds the field {@code replaced} to any number of log lines. */
     public static String marked(String lines, String replaced) {
         String start = start(replaced);
