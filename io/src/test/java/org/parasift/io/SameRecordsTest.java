@@ -203,12 +203,12 @@ class SameRecordsTest {
     }
 
     @Test
-    void aSnippetIsReported() throws IOException {
+    void aSnippetThatIsReadIsReported() throws IOException {
         String story = "The envoys met on Monday. ".repeat(20);
         for (String text : List.of("The envoys met on…", "The envoys met.", story)) {
             List<List<String>> table = List.of(List.of("text", "full_text"), List.of(text, story));
             for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
-                try (InputDocuments documents = open(file, ReadSettings.DEFAULT)) {
+                try (InputDocuments documents = open(file, ReadSettings.DEFAULT.withText("text"))) {
                     assertThat(describe(documents)).containsExactly("in:1/[" + text.strip() + "]");
                     assertThat(documents.notices().lines())
                             .as(file.getKey())

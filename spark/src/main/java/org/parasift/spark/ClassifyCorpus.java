@@ -28,8 +28,9 @@ import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.internal.columns.CommandColumns;
-import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.columns.ColumnChooser;
+import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -249,12 +250,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
         ReadSettings requested = articles.readOptions().withMarkdown(markdown.isSet());
-        InputColumns columns = new InputColumns(
-                new CommandColumns(Map.of(), Objects.requireNonNull(spec), requested),
-                CorpusTables.first(files, requested, configuration),
-                requested,
-                same -> same,
-                console);
+        ColumnRequest request =
+                ColumnRequest.of(requested, CommandColumns.given(Objects.requireNonNull(spec)), Map.of(), true);
+        ColumnChooser columns = CommandColumns.chooser(request, requested, same -> same, console)
+                .examine(CorpusTables.first(files, requested, configuration));
         if (!columns.isShared()) {
             throw new IOException("the files need different columns (expected a separate run for each kind of file,"
                     + " or --text-column)");

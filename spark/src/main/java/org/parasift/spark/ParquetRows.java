@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.api.java.function.MapPartitionsFunction;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.data.FieldBinding;
 import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.NestedText;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
@@ -68,7 +69,7 @@ final class ParquetRows implements Serializable {
      * @param columns the columns with their output types
      * @param types the same columns with their types in the files
      * @param filesHaveText whether the files themselves have a text column; Spark fills a missing one with nulls
-     * @throws MalformedDataException if there is no text column
+     * @throws org.parasift.io.internal.data.MalformedDataException if there is no text column
      */
     ParquetRows(StructType columns, StructType types, boolean filesHaveText, ReadSettings options) {
         this.filesHaveText = filesHaveText;
@@ -100,20 +101,23 @@ final class ParquetRows implements Serializable {
                 && SparkValues.nestedPaths(own).containsAll(SparkValues.nestedPaths(types))) {
             return true; // the keys of a map are not in the schema, so the search could miss the text
         }
-        NestedText nested = new NestedText(recordOptions());
         if (isNested) {
+            NestedText nested = new NestedText(recordOptions());
             JsonNode row = filled(own);
             List<JsonNode> values = Stream.of(names)
                     .map(name -> row.has(name) ? row.get(name) : JsonNodeFactory.instance.nullNode())
                     .toList();
             return !nested.find(List.of(names), values).text().isEmpty();
         }
-        try {
-            int chosen = nested.column(List.of(names), i -> present.contains(names[i]) ? FILLER : "");
-            return present.contains(names[chosen == ABSENT ? text : chosen]);
-        } catch (MalformedDataException onlyErrorColumns) {
-            return false;
-        }
+        FieldBinding binding = binding();
+        IntFunction<String> cells = i -> present.contains(names[i]) ? FILLER : "";
+        int chosen = binding.text(cells);
+        return present.contains(names[chosen]) && binding.error(chosen, cells).isEmpty();
+    }
+
+    /** Returns the binding of rows whose text is not nested. */
+    private FieldBinding binding() {
+        return FieldBinding.ofColumns(recordOptions().fields(), List.of(names), isNested ? ABSENT : text);
     }
 
     private static JsonNode filled(DataType type) {
@@ -143,9 +147,15 @@ final class ParquetRows implements Serializable {
             FieldMarkup markup = new FieldMarkup(options.markdown());
             WrittenText texts = new WrittenText(markup.configure(recordOptions()), output.report.notices);
             NestedText nested = new NestedText(recordOptions());
+            FieldBinding binding = binding();
             Map<String, TextCheck> checks = new TreeMap<>();
             Function<Row, Row> convert = row -> {
-                InputDocument document = document(row, texts, markup, nested);
+                InputDocument document = document(row, texts, markup, nested, binding);
+                if (document instanceof InputDocument.Text && !isNested) {
+                    Map<Field, String> values = Map.of(Field.TEXT, cells(row).apply(binding.text(cells(row))));
+                    binding.check(values, Map.of(), cells(row))
+                            .ifPresent(warning -> output.report.notices.add(warning, row.getString(names.length)));
+                }
                 if (checksTexts) {
                     checks.computeIfAbsent(row.getString(names.length), file -> new TextCheck())
                             .add(document);
@@ -164,7 +174,9 @@ final class ParquetRows implements Serializable {
             FieldMarkup markup = new FieldMarkup(options.markdown());
             WrittenText texts = new WrittenText(markup.configure(recordOptions()), new Notices());
             NestedText nested = new NestedText(recordOptions());
-            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts, markup, nested)));
+            FieldBinding binding = binding();
+            return mapper.rowsOfRecords(
+                    SliceReader.stream(rows).map(row -> document(row, texts, markup, nested, binding)));
         };
         return table.mapPartitions(map, Encoders.row(schema));
     }
@@ -219,15 +231,15 @@ final class ParquetRows implements Serializable {
         return file.replaceFirst("\\.parquet$", "");
     }
 
-    private InputDocument document(Row row, WrittenText texts, FieldMarkup markup, NestedText nested) {
+    private InputDocument document(
+            Row row, WrittenText texts, FieldMarkup markup, NestedText nested, FieldBinding binding) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
-        int column;
-        try {
-            column = isNested ? text : textColumn(row, nested);
-        } catch (MalformedDataException e) {
-            return new InputDocument.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + e.getMessage());
+        int column = isNested ? text : binding.text(cells(row));
+        Optional<String> response = binding.error(column, cells(row));
+        if (response.isPresent()) {
+            return new InputDocument.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + response.get());
         }
         NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
         String name = found.id().orElseGet(() -> idOf(file) + ":" + line);
@@ -257,9 +269,8 @@ final class ParquetRows implements Serializable {
                 .toList();
     }
 
-    private int textColumn(Row row, NestedText nested) {
-        int chosen = nested.column(List.of(names), i -> row.isNullAt(i) ? "" : SparkValues.cell(row.get(i)));
-        return chosen == ABSENT ? text : chosen;
+    private static IntFunction<String> cells(Row row) {
+        return i -> row.isNullAt(i) ? "" : SparkValues.cell(row.get(i));
     }
 
     private Optional<String> ownId(Row row) {

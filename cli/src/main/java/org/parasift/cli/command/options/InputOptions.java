@@ -8,17 +8,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.internal.columns.CommandColumns;
-import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.internal.columns.InputPreview;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.columns.ColumnChooser;
+import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LineBatches;
+import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -62,7 +64,7 @@ public final class InputOptions extends ArticleOptions {
     private final transient InputPreview preview = new InputPreview();
 
     /** Null if the columns are selected by name alone. */
-    private transient @Nullable InputColumns columns;
+    private transient @Nullable ColumnChooser columns;
 
     /** Returns the options with which a command reads articles, if it has them. */
     static Optional<InputOptions> of(CommandSpec command) {
@@ -98,12 +100,10 @@ public final class InputOptions extends ArticleOptions {
     /** Also selects the training columns that a manifest lists, if the input has them and the command names no others. */
     public void selectColumns(Map<String, String> manifest, CommandSpec command, Console console) throws IOException {
         ReadSettings requested = super.readOptions();
-        columns = new InputColumns(
-                new CommandColumns(manifest, command, requested),
-                InputTables.files(names(), readOptions()),
-                requested,
-                this::complete,
-                console);
+        ColumnRequest request =
+                ColumnRequest.of(requested, CommandColumns.given(command), TrainingColumns.in(manifest), !onePerRecord);
+        columns = CommandColumns.chooser(request, requested, this::complete, console)
+                .examine(InputTables.files(names(), complete(requested)));
     }
 
     /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */
@@ -128,11 +128,7 @@ public final class InputOptions extends ArticleOptions {
 
     @Override
     public ReadSettings readOptions() {
-        return complete(selected());
-    }
-
-    private ReadSettings selected() {
-        return columns == null ? super.readOptions() : columns.forFiles();
+        return columns == null ? complete(super.readOptions()) : columns.forFiles();
     }
 
     private ReadSettings complete(ReadSettings selected) {

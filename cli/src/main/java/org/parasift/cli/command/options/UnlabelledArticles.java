@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.parasift.cli.internal.columns.InputColumns;
+import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
@@ -64,7 +64,7 @@ public final class UnlabelledArticles {
     private static void addTo(
             List<UnlabelledArticle> articles, Console console, List<String> names, ReadSettings options)
             throws IOException {
-        try (InputDocuments documents = InputColumns.open(names, options, console)) {
+        try (InputDocuments documents = CommandColumns.open(names, options, console)) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
     }

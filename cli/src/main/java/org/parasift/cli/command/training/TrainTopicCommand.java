@@ -13,7 +13,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
-import org.parasift.cli.internal.columns.InputColumns;
+import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.MalformedDataException;
@@ -177,7 +177,7 @@ public final class TrainTopicCommand extends BaseCommand {
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
         ReadSettings options = columns.readOptions();
-        try (InputDocuments documents = InputColumns.open(List.of(source), options, console)) {
+        try (InputDocuments documents = CommandColumns.open(List.of(source), options, console)) {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
         }

@@ -17,6 +17,7 @@ import org.parasift.cli.internal.arguments.GivenArguments;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.internal.columns.ColumnGuess;
+import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.read.InputFiles;
@@ -88,18 +89,18 @@ public final class LabelledInput {
         if (multiLabel) {
             requested.remove(Field.PARAGRAPH); // texts with several labels are never joined into articles
         }
-        CommandColumns columns = new CommandColumns(manifest, command, requested);
-        options = TrainingColumns.replace(
-                options, columns.select(List.of(source), console).changes());
+        ColumnRequest request =
+                ColumnRequest.of(requested, CommandColumns.given(command), TrainingColumns.in(manifest), false);
+        LabelledReader reader = new LabelledReader(source, options, request, training, console::complain);
+        options = reader.options();
         if (rest.isPresent()) {
             try (InputStream in = new SequenceInputStream(source.bytes().open(), rest.get())) {
                 return parser.parse(in, source.name(), options);
             }
         }
-        LabelledReader reader = new LabelledReader(source, options, training, console::complain);
         try {
             T data = reader.read(parser);
-            options = TrainingColumns.replace(options, reader.guessed());
+            options = reader.options();
             return data;
         } catch (InputException failure) {
             if (reader.question().isPresent()) {
@@ -123,11 +124,14 @@ public final class LabelledInput {
 
     /** Returns the user's arguments with options that select these columns. */
     private List<String> commandWith(Map<Field, String> columns) {
-        Set<String> names =
-                columns.keySet().stream().map(CommandColumns::optionName).collect(Collectors.toSet());
+        Set<String> names = columns.keySet().stream().map(Field::option).collect(Collectors.toSet());
         List<String> words = new ArrayList<>(GivenArguments.without(
                 command, option -> Stream.of(option.names()).anyMatch(names::contains)));
-        words.addAll(CommandColumns.options(columns));
+        // A separate word that starts with - or @ would be taken for an option or a file of arguments.
+        columns.forEach((field, name) -> words.addAll(
+                name.startsWith("-") || name.startsWith("@")
+                        ? List.of(field.option() + "=" + name)
+                        : List.of(field.option(), name)));
         return words;
     }
 

@@ -3,224 +3,208 @@ package org.parasift.io.internal.columns;
 import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.io.internal.columns.TextColumn.Claim;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
- * Chooses the columns of one file, for every command. The user's options come first, then the columns of a model's training
- * run, then the default names and their alternatives. The values overrule all but the options.
+ * The columns of one file. The user's options come first, then the columns of a model's training run, then the default names and
+ * their alternatives. The values overrule all but the options. Labelled data is examined to its end, because it may be sorted.
  *
- * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are. Of the start of
- * a stream, only the first row can change a column, because the result must not depend on how many have arrived; see {@link
- * StreamColumns}.
- *
- * <p>Of unlabelled input, at most 500 rows within the first megabyte are examined.
+ * @param changes the columns to read instead of the requested ones
+ * @param notes what to tell the user about them, and about columns that may be wrong
  */
-public final class ColumnChoice {
-    private final TableSource file;
-    private final ColumnRequest request;
-    private final Map<Field, String> recorded;
-    private final Map<Field, String> changes = new EnumMap<>(Field.class);
-    private final List<String> notes = new ArrayList<>();
-    private Optional<String> replacement = Optional.empty();
-    private boolean lacksTexts;
-    private boolean isFinal;
-    private boolean needsMoreRows;
+public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evidence evidence) {
+    static final ColumnChoice NONE = new ColumnChoice(Map.of(), List.of());
 
-    private ColumnChoice(TableSource file, ColumnRequest request) {
-        this.file = file;
-        this.request = request;
-        this.recorded = RecordedColumns.in(file, request);
-        changes.putAll(recorded);
+    /** The number of labelled rows that show whether the names are right. Of other input, the first row does. */
+    private static final int PLAIN_ROWS = 50;
+
+    /** What the values say about the text column. */
+    public enum Evidence {
+        /** The names are right, and no later row can change that. */
+        PLAIN,
+        /** Another column is read than the one that the names select. */
+        REPLACED,
+        /** Later rows of a stream are likely to call for another column. */
+        DOUBTFUL,
+        /** The column is empty and has no substitute. */
+        EMPTY,
+        NONE
+    }
+
+    ColumnChoice(Map<Field, String> changes, List<String> notes) {
+        this(changes, notes, Evidence.NONE);
     }
 
     /** Examines a file. If it is unreadable or lacks a column, nothing changes, and reading it reports why. */
     public static ColumnChoice of(TableSource file, ColumnRequest request) {
-        ColumnChoice choice = new ColumnChoice(file, request);
-        choice.examine();
-        return choice;
+        return new Chooser(file, request, false).choose();
     }
 
-    private void examine() {
-        if (!request.isLabelled() && !file.hasRecords(column(Field.TEXT))) {
-            return;
-        }
-        FirstRecords first = FirstRecords.of(file, columns());
-        examineValues(first);
-        if (request.asksForArticles() && lacksParagraphNumbers()) {
-            changes.put(Field.PARAGRAPH, "");
-        }
+    /** Examines only the first row of a stream, because the result must not depend on how many have arrived. */
+    static ColumnChoice ofFirstRow(TableSource start, ColumnRequest request) {
+        return new Chooser(start, request, true).choose();
     }
 
-    private void examineValues(FirstRecords first) {
-        isFinal = request.given().contains(Field.TEXT);
-        if (first.isPlain() && !recorded.containsKey(Field.TEXT)) {
-            isFinal = true;
-            return;
-        }
-        if (request.isLabelled() && !first.hasLabels() && !has(file, Field.LABEL)) {
-            return; // reading fails, and leads to a ColumnGuess
-        }
-        ColumnSurvey survey =
-                request.isLabelled() ? ColumnSurvey.of(file, columns()) : ColumnSurvey.ofFirstRows(file, columns());
-        Optional<ColumnProfile> named = survey.find(Field.TEXT, columns());
-        // Where a field is empty, the reader itself may find the page in another format.
-        if (named.isPresent() && (named.get().contents() == Contents.TEXTS || !first.hasTexts())) {
-            chooseText(survey, named.get());
-        }
-        named.flatMap(text -> survey.find(Field.LABEL, columns())).ifPresent(label -> checkLabel(survey, label));
-        needsMoreRows = file.isStreamStart() && replacement.isEmpty() && isFirstRowDoubtful();
-    }
-
-    private boolean isFirstRowDoubtful() {
-        ColumnSurvey first = ColumnSurvey.ofFirstRow(file, columns());
-        return first.find(Field.TEXT, columns())
-                .filter(named -> new TextColumn(first, named, claimOf(named), List.of()).isDoubtful())
-                .isPresent();
-    }
-
-    private void chooseText(ColumnSurvey survey, ColumnProfile named) {
-        Claim claim = claimOf(named);
-        TextColumn text = new TextColumn(
-                survey,
-                named,
-                claim,
-                survey.find(Field.LABEL, columns()).stream().toList());
-        boolean namesArticles = claim == Claim.LOOSE
-                && request.given().contains(Field.ARTICLE)
-                && survey.column(column(Field.ARTICLE)).equals(Optional.of(named));
-        Optional<ColumnProfile> better = (file.isStreamStart() ? replacementInStream(claim) : text.replacement())
-                .or(() -> text.bestRival().filter(any -> namesArticles));
-        if (better.isPresent()) {
-            replacement = better.map(ColumnProfile::name);
-            recorded.remove(Field.TEXT);
-            changes.put(Field.TEXT, better.get().name());
-            notes.add(namesArticles ? readFrom(better.get()) : text.noteOnReading(better.get(), request.isLabelled()));
-            return;
-        }
-        lacksTexts = named.contents() == Contents.NOTHING;
-        if (request.isLabelled() && lacksTexts) {
-            return; // the error says so
-        }
-        if (recorded.containsKey(Field.TEXT)
-                && survey.find(Field.TEXT, request.columns()).equals(Optional.of(named))
-                && file.hasRecords(Field.TEXT.usual())) {
-            // The default name finds it too, and still allows records that have the text in another field.
-            recorded.remove(Field.TEXT);
-            changes.remove(Field.TEXT);
-        } else if (request.isLabelled() && claim == Claim.LOOSE && isOnlySource(survey, named)) {
-            changes.put(Field.TEXT, named.name()); // so that a model records it
-            notes.add(readFrom(named));
-        }
-        text.noteOnKeeping(request.isLabelled()).ifPresent(notes::add);
-    }
-
-    /**
-     * One record is no evidence against an exact name, because a client may send an empty or numeric text first. The
-     * exceptions are {@code text} itself, and the layout of news-please, whose {@code text} is always null.
-     */
-    private Optional<ColumnProfile> replacementInStream(Claim claim) {
-        ColumnSurvey first = ColumnSurvey.ofFirstRow(file, columns());
-        return first.find(Field.TEXT, columns())
-                .flatMap(named -> new TextColumn(first, named, claim, List.of()).replacement())
-                .filter(rival -> claim == Claim.LOOSE
-                        || TextColumn.isDefault(rival)
-                        || rival.name().equals("maintext"));
-    }
-
-    private Claim claimOf(ColumnProfile text) {
-        if (request.given().contains(Field.TEXT)) {
-            return Claim.GIVEN;
-        }
-        return recorded.containsKey(Field.TEXT) || TextColumn.isDefault(text) ? Claim.EXACT : Claim.LOOSE;
-    }
-
-    /** Returns whether naming a column loses no record that has its text in another field. */
-    private static boolean isOnlySource(ColumnSurvey survey, ColumnProfile named) {
-        return TextColumn.hasTextName(named)
-                && named.kind() == ValueKind.WORDS
-                && (named.filled() == survey.rows() || survey.columns().size() == 2);
-    }
-
-    private static String readFrom(ColumnProfile text) {
-        return "the text is read from " + quote(text.name()) + " (see --text-column)";
-    }
-
-    /** Names the other candidates if the label was chosen by an alternative name, or its values do not recur. */
-    private void checkLabel(ColumnSurvey survey, ColumnProfile label) {
-        boolean isExact = survey.column(column(Field.LABEL)).isPresent();
-        if (request.given().contains(Field.LABEL) || label.distinct() < 2 || (isExact && label.rowsPerValue() > 1)) {
-            return;
-        }
-        List<ColumnProfile> others = new ArrayList<>(survey.labelCandidates());
-        others.remove(label);
-        others.removeIf(other -> ColumnCandidates.isMetadata(other) || TextColumn.hasTextName(other));
-        Stream.of(Field.TEXT, Field.ARTICLE, Field.PARAGRAPH, Field.SURE, Field.SITE)
-                .flatMap(field -> survey.column(column(field)).stream())
-                .forEach(others::remove);
-        if (!others.isEmpty()) {
-            notes.add("the label could also be in " + ColumnSurvey.names(others) + " (see --label-column)");
-        }
-    }
-
-    private boolean lacksParagraphNumbers() {
-        return has(file.head(), Field.ARTICLE) && !has(file.head(), Field.PARAGRAPH);
-    }
-
-    private boolean has(TableSource source, Field field) {
-        return source.has(Map.of(Field.TEXT, column(Field.TEXT), field, column(field)));
-    }
-
-    private Map<Field, String> columns() {
-        return request.with(changes);
-    }
-
-    private String column(Field field) {
-        return columns().getOrDefault(field, field.usual());
-    }
-
-    /** Returns the columns to read instead of the requested ones. */
-    public Map<Field, String> changes() {
-        return Collections.unmodifiableMap(changes);
-    }
-
-    /** Returns those of the {@link #changes} that follow the model's training run. */
-    public Map<Field, String> recorded() {
-        return Collections.unmodifiableMap(recorded);
-    }
-
-    /** Returns what to tell the user about the other changes, and about columns that may be wrong. */
-    public List<String> notes() {
-        return List.copyOf(notes);
+    /** Returns whether it does not matter which column is read. */
+    boolean isIndifferent() {
+        return evidence == Evidence.EMPTY && changes.isEmpty();
     }
 
     /** Returns the column that is read instead of the one that the names select for the text. */
     Optional<String> replacement() {
-        return replacement;
+        return Optional.ofNullable(evidence == Evidence.REPLACED ? changes.get(Field.TEXT) : null);
     }
 
-    /** Returns whether no later row can change the text column. */
-    boolean isFinal() {
-        return isFinal;
+    /** Returns the options with the changes, as if the user had named these columns. */
+    ReadSettings applyTo(ReadSettings requested) {
+        ReadSettings options = requested;
+        for (Map.Entry<Field, String> change : changes.entrySet()) {
+            options = switch (change.getKey()) {
+                case TEXT -> options.withText(change.getValue());
+                case ARTICLE -> options.withArticle(change.getValue());
+                case PARAGRAPH -> options.withParagraph(change.getValue());
+                default -> options;
+            };
+        }
+        return options;
     }
 
-    /** Returns whether later rows of a stream are likely to change the text column. */
-    boolean needsMoreRows() {
-        return needsMoreRows;
-    }
+    private static final class Chooser {
+        private final TableSource file;
+        private final ColumnRequest request;
+        private final boolean isFirstRow;
+        private final Map<Field, String> recorded;
+        private final Map<Field, String> changes;
+        private final List<String> notes = new ArrayList<>();
 
-    String fileName() {
-        return file.name();
-    }
+        Chooser(TableSource file, ColumnRequest request, boolean isFirstRow) {
+            this.file = file;
+            this.request = request;
+            this.isFirstRow = isFirstRow;
+            this.recorded = RecordedColumns.in(file, request);
+            this.changes = new EnumMap<>(recorded);
+        }
 
-    /** Returns whether the text column is empty and has no substitute, so that it does not matter which one is read. */
-    public boolean lacksTexts() {
-        return lacksTexts;
+        ColumnChoice choose() {
+            boolean hasRecords = request.isLabelled() || file.hasRecords(column(Field.TEXT));
+            Evidence evidence = hasRecords ? examine() : Evidence.NONE;
+            if (hasRecords && request.asksForArticles() && has(Field.ARTICLE) && !has(Field.PARAGRAPH)) {
+                changes.put(Field.PARAGRAPH, "");
+            }
+            String label = request.sought().get(Field.LABEL);
+            if (label != null && !recorded.containsKey(Field.LABEL)) {
+                notes.addFirst(
+                        "the model was trained on the labels in column " + quote(label) + ", which this file lacks");
+            }
+            if (!recorded.isEmpty()) {
+                notes.addFirst(recorded.entrySet().stream()
+                        .map(column -> column.getKey().option() + " " + quote(column.getValue()))
+                        .collect(Collectors.joining(" ", "read like the model's training data, with ", "")));
+            }
+            return new ColumnChoice(changes, notes, evidence);
+        }
+
+        private Evidence examine() {
+            boolean labelled = request.isLabelled();
+            ColumnSurvey survey = ColumnSurvey.of(
+                    file, columns(), rows -> isFirstRow || isPlain(rows) || (!labelled && rows.isFullSample()));
+            Optional<ColumnProfile> named = survey.find(Field.TEXT, columns());
+            if (isPlain(survey)) {
+                return Evidence.PLAIN;
+            }
+            if (named.isEmpty() || (labelled && !has(Field.LABEL))) {
+                return Evidence.NONE; // reading fails, and leads to a ColumnGuess
+            }
+            // Where a field is empty, the reader itself may find the page in another format.
+            boolean isFound = !named.get().holdsTexts() && file.yieldsProse(columns());
+            Evidence evidence = isFound ? Evidence.NONE : chooseText(survey, named.get());
+            survey.find(Field.LABEL, columns()).ifPresent(label -> checkLabel(survey, label));
+            return evidence;
+        }
+
+        /** Returns whether the first rows have sentences and labels under exact names, and nothing that rivals them. */
+        private boolean isPlain(ColumnSurvey first) {
+            if (first.rows() != (request.isLabelled() ? PLAIN_ROWS : 1) || recorded.containsKey(Field.TEXT)) {
+                return false;
+            }
+            Optional<ColumnProfile> text = first.column(column(Field.TEXT))
+                    .filter(column -> column.filled() == first.rows() && column.isProse());
+            // Among thousands of labels none recurs so soon, but a table of two columns leaves no choice.
+            return text.isPresent()
+                    && (request.isLabelled()
+                            ? first.column(column(Field.LABEL))
+                                    .filter(label -> label.isCategorical()
+                                            || first.columns().size() == 2)
+                                    .isPresent()
+                            : new TextColumn(first, text.get(), request, false)
+                                    .wholes()
+                                    .isEmpty());
+        }
+
+        private Evidence chooseText(ColumnSurvey survey, ColumnProfile named) {
+            TextColumn text = new TextColumn(survey, named, request, recorded.containsKey(Field.TEXT));
+            Optional<TextColumn.Replacement> better = text.replacement();
+            if (better.isPresent() && (!isFirstRow || better.get().isEvidentAtOnce())) {
+                recorded.remove(Field.TEXT);
+                changes.put(Field.TEXT, better.get().column().name());
+                notes.add(better.get().note());
+                return Evidence.REPLACED;
+            }
+            boolean isEmpty = named.contents() == ColumnProfile.Contents.NOTHING;
+            if (request.isLabelled() && isEmpty) {
+                return Evidence.EMPTY; // the error says so
+            }
+            if (recorded.containsKey(Field.TEXT)
+                    && survey.find(Field.TEXT, request.columns()).equals(Optional.of(named))
+                    && file.hasRecords(Field.TEXT.usual())) {
+                // The default name finds it too, and still allows records that have the text in another field.
+                recorded.remove(Field.TEXT);
+                changes.remove(Field.TEXT);
+            } else if (text.isWorthRecording()) {
+                changes.put(Field.TEXT, named.name());
+                notes.add("the text is read from " + quote(named.name()) + " (see --text-column)");
+            }
+            text.warning().ifPresent(notes::add);
+            boolean isDoubtful = isFirstRow && (better.isPresent() || text.isDoubtful());
+            return isDoubtful ? Evidence.DOUBTFUL : isEmpty ? Evidence.EMPTY : Evidence.NONE;
+        }
+
+        /** Names the other candidates if the label was chosen by an alternative name, or its values do not recur. */
+        private void checkLabel(ColumnSurvey survey, ColumnProfile label) {
+            boolean isExact = survey.column(column(Field.LABEL)).isPresent();
+            if (request.given().contains(Field.LABEL)
+                    || label.distinct() < 2
+                    || (isExact && label.rowsPerValue() > 1)) {
+                return;
+            }
+            List<ColumnProfile> others = new ArrayList<>(survey.labelCandidates());
+            others.remove(label);
+            others.removeIf(other -> ColumnCandidates.isMetadata(other) || TextColumn.hasTextName(other));
+            Stream.of(Field.TEXT, Field.ARTICLE, Field.PARAGRAPH, Field.SURE, Field.SITE)
+                    .flatMap(field -> survey.column(column(field)).stream())
+                    .forEach(others::remove);
+            if (!others.isEmpty()) {
+                notes.add("the label could also be in " + ColumnSurvey.names(others) + " (see --label-column)");
+            }
+        }
+
+        private boolean has(Field field) {
+            return file.has(Map.of(Field.TEXT, column(Field.TEXT), field, column(field)));
+        }
+
+        private Map<Field, String> columns() {
+            return request.with(changes);
+        }
+
+        private String column(Field field) {
+            return columns().getOrDefault(field, field.usual());
+        }
     }
 }

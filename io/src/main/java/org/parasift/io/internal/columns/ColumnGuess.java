@@ -30,7 +30,7 @@ public final class ColumnGuess {
         this.requested = requested;
         Optional<ColumnProfile> label = filled(Field.LABEL);
         texts = new ArrayList<>(filled(Field.TEXT)
-                .filter(text -> text.contents() == Contents.TEXTS
+                .filter(text -> text.holdsTexts()
                         || isGiven(Field.TEXT)
                         || survey.textCandidates().isEmpty())
                 .map(List::of)
@@ -50,7 +50,7 @@ public final class ColumnGuess {
 
     /** Examines a file that could not be read. Returns empty if its columns are not the reason. */
     public static Optional<ColumnGuess> of(TableSource source, Map<Field, String> requested) {
-        ColumnSurvey survey = ColumnSurvey.of(source, Map.of(Field.TEXT, "text", Field.LABEL, "label"));
+        ColumnSurvey survey = ColumnSurvey.ofAnyColumns(source, _ -> false);
         ColumnGuess guess = new ColumnGuess(survey, requested);
         return Optional.of(guess).filter(any -> survey.columns().size() > 1 && guess.explainsFailure(source));
     }
@@ -128,9 +128,8 @@ public final class ColumnGuess {
 
     /** Says which columns a {@linkplain #isCertain certain} guess uses. */
     public String notice() {
-        Contents contents = texts.get(0).contents();
         return (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0))
-                + (contents == Contents.TEXTS ? "" : ", which " + contents.phrase() + ",")
+                + (texts.get(0).holdsTexts() ? "" : ", which " + texts.get(0).contents().phrase + ",")
                 + " and the label from " + shown(labels.get(0))
                 + ", the only columns that fit (see --text-column and --label-column)";
     }
@@ -140,7 +139,7 @@ public final class ColumnGuess {
         List<Field> empty =
                 REQUIRED.stream().filter(field -> empty(field).isPresent()).toList();
         String options = (empty.isEmpty() ? missing() : empty)
-                .stream().map(field -> "--" + field.usual() + "-column").collect(Collectors.joining(" and "));
+                .stream().map(Field::option).collect(Collectors.joining(" and "));
         return empty.isEmpty() && !survey.hasHeader()
                 ? finding() + " (for a table without a header, give column numbers with " + options + ")"
                 : finding() + " (select another with " + options + ")";

@@ -1,11 +1,13 @@
 package org.parasift.io.internal.columns;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The statistics of one column, collected in bounded memory. Not thread-safe. */
 public final class ColumnProfile {
@@ -31,19 +33,32 @@ public final class ColumnProfile {
     private final String name;
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
-    /** The kinds of the different values. */
-    private final Map<ValueKind, Integer> kinds = new EnumMap<>(ValueKind.class);
-
     private long filled;
 
     /** The number of cells whose values were counted. */
     private long counted;
 
-    /** The number of different values that are codes. */
-    private int codes;
+    /** The kinds of the different values; null until they are needed, because most columns are never examined. */
+    private @Nullable Summary summary;
 
-    /** The number of words in the different values. */
-    private long words;
+    /** What a column holds, as far as it matters for the choice of the text. */
+    enum Contents {
+        NOTHING("is empty"),
+        NUMBERS("holds numbers"),
+        /** Codes, dates and addresses. */
+        IDS("holds ids"),
+        /** Anything else, including single words. */
+        TEXTS("holds texts");
+
+        /** The words that follow the name of a column in a message. */
+        final String phrase;
+
+        Contents(String phrase) {
+            this.phrase = phrase;
+        }
+    }
+
+    private record Summary(ValueKind kind, Contents contents, double meanWords) {}
 
     ColumnProfile(String name) {
         this.name = name;
@@ -55,15 +70,9 @@ public final class ColumnProfile {
             return;
         }
         filled++;
-        if (!isCounted()) {
-            return;
-        }
-        counted++;
-        if (counts.merge(value, 1L, Long::sum) == 1) {
-            ValueKind kind = ValueKind.of(value);
-            kinds.merge(kind, 1, Integer::sum);
-            codes += kind == ValueKind.WORDS && ValueKind.isCode(value) ? 1 : 0;
-            words += words(value);
+        if (isCounted()) {
+            counted++;
+            summary = counts.merge(value, 1L, Long::sum) == 1 ? null : summary;
         }
     }
 
@@ -111,28 +120,54 @@ public final class ColumnProfile {
         return filled > 0 && isCounted() && 3L * distinct() <= 2 * filled;
     }
 
-    /** Returns the kind of most of the different values. */
-    ValueKind kind() {
-        return kinds.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(ValueKind.WORDS);
+    private Summary summary() {
+        if (summary == null) {
+            Map<ValueKind, Integer> kinds = new EnumMap<>(ValueKind.class);
+            int numbers = 0;
+            int ids = 0;
+            long words = 0;
+            for (String value : counts.keySet()) {
+                ValueKind kind = ValueKind.of(value);
+                kinds.merge(kind, 1, Integer::sum);
+                numbers += kind == ValueKind.INTEGER || kind == ValueKind.FRACTION ? 1 : 0;
+                ids += kind == ValueKind.REFERENCE || (kind == ValueKind.WORDS && ValueKind.isCode(value)) ? 1 : 0;
+                words += words(value);
+            }
+            ValueKind commonest = kinds.keySet().stream()
+                    .max(Comparator.comparing(kinds::get))
+                    .orElse(ValueKind.WORDS);
+            summary = new Summary(commonest, contents(numbers, ids), (double) words / Math.max(1, distinct()));
+        }
+        return summary;
     }
 
-    /** Returns what the column holds. It holds texts unless three quarters of the different values are something else. */
-    Contents contents() {
+    /** A column holds texts unless three quarters of the different values are something else. */
+    private Contents contents(int numbers, int ids) {
         if (counts.keySet().stream().allMatch(PLACEHOLDER.asMatchPredicate())) {
             return Contents.NOTHING;
         }
-        int numbers = count(ValueKind.INTEGER) + count(ValueKind.FRACTION);
         if (4 * numbers >= 3 * distinct()) {
             return Contents.NUMBERS;
         }
-        return 4 * (numbers + codes + count(ValueKind.REFERENCE)) >= 3 * distinct() ? Contents.IDS : Contents.TEXTS;
+        return 4 * (numbers + ids) >= 3 * distinct() ? Contents.IDS : Contents.TEXTS;
     }
 
-    private int count(ValueKind kind) {
-        return kinds.getOrDefault(kind, 0);
+    /** Returns the kind of most of the different values. */
+    ValueKind kind() {
+        return summary().kind;
+    }
+
+    Contents contents() {
+        return summary().contents;
+    }
+
+    boolean holdsTexts() {
+        return contents() == Contents.TEXTS;
+    }
+
+    /** Describes a column that is read although it holds no texts. */
+    String warning(String subject) {
+        return subject + " " + contents().phrase + (contents() == Contents.NOTHING ? "" : ", which are read as texts");
     }
 
     /** Returns how often a value occurs on average. */
@@ -147,6 +182,6 @@ public final class ColumnProfile {
 
     /** Returns the mean number of words in the beginnings of the different values. */
     double meanWords() {
-        return (double) words / Math.max(1, distinct());
+        return summary().meanWords;
     }
 }

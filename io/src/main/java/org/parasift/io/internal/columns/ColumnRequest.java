@@ -3,6 +3,7 @@ package org.parasift.io.internal.columns;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
@@ -14,8 +15,10 @@ import org.parasift.io.internal.document.ReadSettings;
  * @param columns the name of each field that is read; a default name includes its alternatives
  * @param given the fields whose names the user gave, which are never replaced
  * @param recorded the columns of a model's training run
+ * @param readsArticles whether a text is an article to clean, rather than whatever a model was or will be trained on
  */
-public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Field, String> recorded) {
+public record ColumnRequest(
+        Map<Field, String> columns, Set<Field> given, Map<Field, String> recorded, boolean readsArticles) {
     /** Copies the collections. */
     public ColumnRequest {
         columns = Map.copyOf(columns);
@@ -23,21 +26,23 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
         recorded = Map.copyOf(recorded);
     }
 
-    /** Requests the columns of a program that uses the library. */
-    static ColumnRequest of(ReadSettings options) {
-        Map<Field, String> columns = columnsOf(options);
-        return new ColumnRequest(
-                columns, columns.keySet().stream().filter(options::isGiven).collect(Collectors.toSet()), Map.of());
+    /** Requests the columns of unlabelled input, of which the user named those that {@code isGiven} accepts. */
+    public static ColumnRequest of(
+            ReadSettings options, Predicate<Field> isGiven, Map<Field, String> recorded, boolean readsArticles) {
+        Map<Field, String> columns = Map.of(
+                Field.TEXT, options.text(), Field.ARTICLE, options.article(), Field.PARAGRAPH, options.paragraph());
+        return of(columns, isGiven, recorded, readsArticles && !options.whole() && !options.wholeRecords());
     }
 
-    /** Returns the columns of unlabelled input that a choice may change. */
-    public static Map<Field, String> columnsOf(ReadSettings options) {
-        return Map.of(
-                Field.TEXT, options.text(), Field.ARTICLE, options.article(), Field.PARAGRAPH, options.paragraph());
+    /** Requests any columns. */
+    public static ColumnRequest of(
+            Map<Field, String> columns, Predicate<Field> isGiven, Map<Field, String> recorded, boolean readsArticles) {
+        Set<Field> given = columns.keySet().stream().filter(isGiven).collect(Collectors.toSet());
+        return new ColumnRequest(columns, given, recorded, readsArticles);
     }
 
     /** Returns the recorded columns that are read and that the user did not name, in the order of the fields. */
-    public Map<Field, String> sought() {
+    Map<Field, String> sought() {
         Map<Field, String> sought = new EnumMap<>(Field.class);
         sought.putAll(recorded);
         sought.keySet().removeIf(field -> !columns.containsKey(field) || given.contains(field));
@@ -45,7 +50,7 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
     }
 
     /** Returns whether the text column is, or was in training, given as a number, so that there may be no header. */
-    public boolean isNumbered() {
+    boolean isNumbered() {
         return new FieldNames(with(sought())).isNumbered();
     }
 

@@ -8,26 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.data.JsonMembers;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
 
-/** The columns of a table, or the fields of JSON records, with statistics of their values. */
+/** Samples the records of any format as values by path, and keeps the statistics of each path as a column. */
 final class ColumnSurvey {
     private static final int MAX_COLUMNS = 2000;
 
-    /** Limits of the sample in which the header is sought. */
     private static final int SAMPLE_ROWS = 500;
-
-    private static final int SAMPLE_CHARS = 1 << 21;
-
-    /** The number of rows in which cells are compared with each other. */
-    private static final int COMPARED_ROWS = 20;
 
     /** The number of columns that a note names. */
     private static final int NAMED_COLUMNS = 5;
@@ -37,58 +34,44 @@ final class ColumnSurvey {
     private boolean hasHeader = true;
     private char separator;
     private long rows;
+    private long chars;
 
     private ColumnSurvey() {}
 
-    /**
-     * Reads a whole file, which may be sorted by its labels. There are no columns if it is neither a table nor plain JSON.
-     *
-     * @param requested the columns by which the header is found, if the file has them
-     */
-    static ColumnSurvey of(TableSource source, Map<Field, String> requested) {
-        return read(source, requested, Long.MAX_VALUE).orElseGet(() -> ofTable(source, Long.MAX_VALUE));
-    }
-
-    /** Reads only the first rows. There are no columns if the file lacks a requested one. */
-    static ColumnSurvey ofFirstRows(TableSource source, Map<Field, String> requested) {
-        return read(source.head(), requested, SAMPLE_ROWS).orElseGet(ColumnSurvey::new);
-    }
-
-    /** Reads only the first row. There are no columns if the file lacks a requested one. */
-    static ColumnSurvey ofFirstRow(TableSource source, Map<Field, String> requested) {
-        return read(source.head(), requested, 1).orElseGet(ColumnSurvey::new);
-    }
-
-    /** Reads only the first rows of a table with unknown columns. */
-    static ColumnSurvey ofFirstRows(TableSource source) {
-        return ofTable(source, SAMPLE_ROWS);
-    }
-
-    private static Optional<ColumnSurvey> read(TableSource source, Map<Field, String> requested, long limit) {
+    /** Reads records until there are enough. There are no columns if the file lacks a requested one. */
+    static ColumnSurvey of(TableSource source, Map<Field, String> requested, Predicate<ColumnSurvey> isEnough) {
         ColumnSurvey survey = new ColumnSurvey();
-        Optional<ColumnSurvey> whole = source.read(requested, reader -> {
+        int unread = source.read(requested, reader -> survey.addRecords(reader, isEnough))
+                .orElse(0);
+        if (unread < survey.rows || unread == 0) {
+            return survey;
+        }
+        ColumnSurvey members = new ColumnSurvey();
+        source.read(requested, reader -> {
             reader.readMembers(record -> {
-                if (survey.rows < limit) {
-                    survey.add(record);
+                members.add(record);
+                if (isEnough.test(members)) {
+                    throw new MalformedDataException(0, "enough");
                 }
             });
-            return survey.addRows(reader, limit);
+            return members;
         });
-        return survey.rows > 0 ? Optional.of(survey) : whole; // the start of a stream may end anywhere
+        return members;
     }
 
-    private static ColumnSurvey ofTable(TableSource source, long limit) {
-        ColumnSurvey survey = new ColumnSurvey();
+    /** Reads a file whose columns are unknown. */
+    static ColumnSurvey ofAnyColumns(TableSource source, Predicate<ColumnSurvey> isEnough) {
+        ColumnSurvey usual =
+                of(source, Map.of(Field.TEXT, Field.TEXT.usual(), Field.LABEL, Field.LABEL.usual()), isEnough);
         // A column number makes the readers return every row. Asking for the first column may leave the rows unsplit.
-        for (String number : List.of("2", "1")) {
+        for (String number : usual.rows > 0 ? List.<String>of() : List.of("2", "1")) {
             Optional<String> anyColumn = source.read(
                     Map.of(Field.TEXT, number), reader -> anyName(reader).orElse(number));
             if (anyColumn.isPresent()) {
-                return source.read(Map.of(Field.TEXT, anyColumn.get()), reader -> survey.addRows(reader, limit))
-                        .orElse(survey);
+                return of(source, Map.of(Field.TEXT, anyColumn.get()), isEnough);
             }
         }
-        return survey;
+        return usual;
     }
 
     /** Returns a name by which a reader finds the header that it has taken for data. */
@@ -108,7 +91,7 @@ final class ColumnSurvey {
         List<List<String>> current = new ArrayList<>();
         String sheet = "";
         long chars = 0;
-        while (longest.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && next(reader) != null) {
+        while (longest.size() < SAMPLE_ROWS && chars < 2 * TableSource.HEAD && next(reader) != null) {
             if (!sheet.equals(reader.place(0))) {
                 sheet = reader.place(0);
                 current = new ArrayList<>();
@@ -121,25 +104,32 @@ final class ColumnSurvey {
         return longest;
     }
 
-    private ColumnSurvey addRows(DataReader reader, long limit) throws IOException {
-        if (reader.header().isEmpty()) {
-            return this;
-        }
-        hasHeader = !reader.header().get().isAbsent();
-        separator = reader.header().get().separator();
+    /** Returns the number of records whose fields the reader does not give. */
+    private int addRecords(DataReader reader, Predicate<ColumnSurvey> isEnough) throws IOException {
+        hasHeader = reader.header().filter(TableRow.Header::isAbsent).isEmpty();
+        separator = reader.header().map(TableRow.Header::separator).orElse(',');
         List<String> header = List.of();
         List<String> names = List.of();
-        for (DataRecord record = next(reader); record != null && rows < limit; record = next(reader)) {
-            if (record.wrong().isEmpty()) {
-                TableRow row = reader.row().orElseThrow();
-                if (!header.equals(row.header().names())) {
-                    header = row.header().names();
+        int unread = 0;
+        for (DataRecord record = next(reader); record != null && unread < SAMPLE_ROWS; record = next(reader)) {
+            Optional<TableRow> row = record.wrong().isEmpty() ? reader.row() : Optional.empty();
+            if (record.json().isPresent()) {
+                add(JsonMembers.values(record.json().get().tree()));
+            } else if (row.isPresent() && reader.header().isPresent()) {
+                if (!header.equals(row.get().header().names())) {
+                    header = row.get().header().names();
                     names = selectors(header);
                 }
-                add(values(names, row));
+                add(values(names, row.get()));
+            } else {
+                unread += reader.header().isEmpty() ? 1 : 0;
+                continue;
+            }
+            if (isEnough.test(this)) {
+                break;
             }
         }
-        return this;
+        return unread;
     }
 
     /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
@@ -172,10 +162,11 @@ final class ColumnSurvey {
     }
 
     private void add(Map<String, String> row) {
-        if (rows++ < COMPARED_ROWS) {
+        if (rows++ < SAMPLE_ROWS && chars < TableSource.HEAD) {
             firstRows.add(row);
         }
         row.forEach((name, value) -> {
+            chars += value.length();
             if (columns.size() < MAX_COLUMNS || columns.containsKey(name)) {
                 columns.computeIfAbsent(name, ColumnProfile::new).add(value);
             }
@@ -210,16 +201,24 @@ final class ColumnSurvey {
         return rows;
     }
 
-    /** Returns whether the cells of one column are mostly excerpts from those of another. */
-    boolean isPartOf(ColumnProfile part, ColumnProfile whole) {
-        long excerpts = firstRows.stream()
-                .filter(row -> {
-                    String excerpt = row.getOrDefault(part.name(), "").strip();
-                    return !excerpt.isEmpty()
-                            && row.getOrDefault(whole.name(), "").contains(excerpt);
-                })
-                .count();
-        return 4 * excerpts >= 3L * firstRows.size();
+    /** Returns whether there are as many rows as decide for unlabelled input: 500, or those of the first megabyte. */
+    boolean isFullSample() {
+        return rows >= SAMPLE_ROWS || chars >= TableSource.HEAD;
+    }
+
+    /** Returns the fraction of the first rows in which the stripped values of two columns pass a test. Rows without either do not count. */
+    double fraction(ColumnProfile one, ColumnProfile other, BiPredicate<String, String> test) {
+        int compared = 0;
+        int passed = 0;
+        for (Map<String, String> row : firstRows) {
+            String first = row.getOrDefault(one.name(), "").strip();
+            String second = row.getOrDefault(other.name(), "").strip();
+            if (!first.isEmpty() || !second.isEmpty()) {
+                compared++;
+                passed += test.test(first, second) ? 1 : 0;
+            }
+        }
+        return (double) passed / Math.max(1, compared);
     }
 
     /** Lists some columns as alternatives in a message. */

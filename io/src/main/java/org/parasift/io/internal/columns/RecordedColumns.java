@@ -39,7 +39,7 @@ final class RecordedColumns {
 
     /** Almost any file has a column with a given number, so its values must be texts. Without the labels, it may have moved. */
     private static Optional<String> textNumber(TableSource file, String number) {
-        ColumnSurvey survey = ColumnSurvey.ofFirstRows(file);
+        ColumnSurvey survey = ColumnSurvey.ofAnyColumns(file, ColumnSurvey::isFullSample);
         boolean isTable = survey.isTabSeparated()
                 || Format.of(file.name())
                         .filter(Set.of(Format.CSV, Format.TSV, Format.XLSX, Format.PARQUET)::contains)

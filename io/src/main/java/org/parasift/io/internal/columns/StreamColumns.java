@@ -12,9 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.columns.ColumnChoice.Evidence;
 import org.parasift.io.internal.data.BulkFilter;
+import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.LookAhead;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.InputFiles;
@@ -31,27 +34,28 @@ public final class StreamColumns {
     /**
      * Examines the start of a stream.
      *
-     * @param choose receives what the columns are to be chosen from, which cannot be read afterwards
+     * @param choose receives the choice
      * @return the whole stream
      */
     public static InputStream open(
-            String name, InputStream bytes, ReadSettings options, ColumnRequest request, Consumer<TableSource> choose)
+            String name, InputStream bytes, ReadSettings options, ColumnRequest request, Consumer<ColumnChoice> choose)
             throws IOException {
         String shown = InputFiles.shown(name);
         boolean mayHaveHeader = !request.isNumbered() && !options.format().equals(Optional.of(Format.JSONL));
         LookAhead start = StreamStart.of(bytes, mayHaveHeader);
         if (TableSource.isBinary(start.head())) {
-            return throughFile(shown, start, options, choose);
+            return throughFile(shown, start, options, file -> choose.accept(ColumnChoice.of(file, request)));
         }
-        TableSource arrived = of(shown, start.head(), options).asStreamStart();
-        ColumnChoice early = ColumnChoice.of(arrived, request);
-        if (early.needsMoreRows()) {
+        ColumnChoice early = ColumnChoice.ofFirstRow(of(shown, start.head(), options), request);
+        if (early.evidence() == Evidence.DOUBTFUL) {
             LookAhead sample = new LookAhead(start, TableSource.HEAD, true);
-            choose.accept(of(shown, sample.head(), options));
+            choose.accept(ColumnChoice.of(of(shown, sample.head(), options), request));
             return sample;
         }
-        choose.accept(arrived);
-        return early.isFinal() ? start : new Verified(start, early, options, request);
+        choose.accept(early);
+        return early.evidence() == Evidence.PLAIN || request.given().contains(Field.TEXT)
+                ? start
+                : new Verified(start, early, sample -> ColumnChoice.of(of(shown, sample, options), request));
     }
 
     private static TableSource of(String name, byte[] head, ReadSettings options) {
@@ -77,15 +81,13 @@ public final class StreamColumns {
     /** Collects the sample as it is read, and fails if it calls for another text column than the first record did. */
     private static final class Verified extends BulkFilter {
         private final ColumnChoice early;
-        private final ReadSettings options;
-        private final ColumnRequest request;
+        private final Function<byte[], ColumnChoice> choose;
         private @Nullable ByteArrayOutputStream sample = new ByteArrayOutputStream();
 
-        Verified(InputStream in, ColumnChoice early, ReadSettings options, ColumnRequest request) {
+        Verified(InputStream in, ColumnChoice early, Function<byte[], ColumnChoice> choose) {
             super(in);
             this.early = early;
-            this.options = options;
-            this.request = request;
+            this.choose = choose;
         }
 
         @Override
@@ -96,7 +98,7 @@ public final class StreamColumns {
                 held.write(into, from, Math.max(0, read));
                 if (read < 0 || held.size() >= TableSource.HEAD) {
                     sample = null;
-                    verify(ColumnChoice.of(of(early.fileName(), held.toByteArray(), options), request));
+                    verify(choose.apply(held.toByteArray()));
                 }
             }
             return read;

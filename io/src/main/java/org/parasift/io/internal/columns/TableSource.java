@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.apache.commons.io.input.BoundedInputStream;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
@@ -15,7 +14,7 @@ import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.LookAhead;
+import org.parasift.io.internal.data.JsonReader;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
@@ -30,20 +29,15 @@ import org.parasift.io.internal.read.DocumentReaders;
  * @param encoding the charset, if the user gave one
  * @param json whether the file is JSON, or empty to detect it
  * @param largest the maximum size of a record in bytes
- * @param isStreamStart whether these are only the bytes of a stream that have arrived so far
  */
-public record TableSource(
-        String name,
-        Bytes bytes,
-        Optional<Charset> encoding,
-        Optional<Boolean> json,
-        long largest,
-        boolean isStreamStart) {
+public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
     /** The formats that have columns. */
     public static final Set<Format> FORMATS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
-    /** The number of JSON records that are searched for a field. */
+    /** The number of records that are searched for a field. */
     private static final int SEARCHED = 1000;
+
+    private static final int FIRST_RECORDS = 50;
 
     /** The number of decompressed bytes that show what the columns hold. */
     public static final int HEAD = 1 << 20;
@@ -59,37 +53,6 @@ public record TableSource(
     /** Takes a result from an open reader. */
     interface Reading<T> {
         T from(DataReader reader) throws IOException;
-    }
-
-    /** Describes a whole file. */
-    public TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
-        this(name, bytes, encoding, json, largest, false);
-    }
-
-    /** Returns the same bytes as the start of a stream. */
-    public TableSource asStreamStart() {
-        return new TableSource(name, bytes, encoding, json, largest, true);
-    }
-
-    /** Returns the first bytes of a text format as a file of their own. A workbook or Parquet file stays whole. */
-    TableSource head() {
-        return new TableSource(name, this::openHead, encoding, json, largest);
-    }
-
-    private InputStream openHead() throws IOException {
-        InputStream file = bytes.open();
-        try {
-            LookAhead in = new LookAhead(Decompression.open(file, name, Decompression.USUAL_RATIO), SIGNATURE, true);
-            return isBinary(in.head())
-                    ? in
-                    : BoundedInputStream.builder()
-                            .setInputStream(in)
-                            .setMaxCount(HEAD)
-                            .get();
-        } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
-        }
     }
 
     /** Returns whether a file with this beginning can be read only as a whole. */
@@ -112,6 +75,18 @@ public record TableSource(
     /** Returns whether the file has all of these columns. A default name includes its alternatives. */
     public boolean has(Map<Field, String> columns) {
         return read(columns, reader -> hasRecordWith(reader, columns.keySet())).orElse(false);
+    }
+
+    /** Returns whether the reader finds sentences in the first records. */
+    boolean yieldsProse(Map<Field, String> columns) {
+        ColumnProfile texts = new ColumnProfile("");
+        Reading<Boolean> sample = reader -> {
+            for (int i = 0; i < FIRST_RECORDS && ColumnSurvey.next(reader) instanceof DataRecord record; i++) {
+                texts.add(record.text(Field.TEXT));
+            }
+            return texts.isProse();
+        };
+        return read(columns, sample).orElse(false);
     }
 
     private static boolean hasRecordWith(DataReader reader, Set<Field> fields) throws IOException {
@@ -160,7 +135,8 @@ public record TableSource(
         try (InputStream file = bytes.open();
                 DataReader reader =
                         DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {
-            return Optional.of(reading.from(reader));
+            return Optional.of(
+                    reading.from(reader instanceof JsonReader objects ? objects.withBlankTexts(true) : reader));
         } catch (MalformedDataException | IOException e) {
             return Optional.empty();
         }

@@ -31,11 +31,16 @@ public final class TextCheck {
         Article article = text.article();
         for (Paragraph paragraph : article.paragraphs()) {
             values.add(article.text(paragraph));
-            if (values.contents() == Contents.TEXTS && (values.isProse() || records >= TextColumn.ENOUGH_ROWS)) {
+            if (isDue() && values.holdsTexts() && (values.isProse() || records >= TextColumn.ENOUGH_ROWS)) {
                 holdsTexts = true;
                 return;
             }
         }
+    }
+
+    /** Judging a column takes time for each different value, so it is done ever more rarely. */
+    private boolean isDue() {
+        return Long.bitCount(values.filled()) == 1;
     }
 
     private static String describeColumn(InputDocument.Text text) {
@@ -49,8 +54,8 @@ public final class TextCheck {
 
     /** Adds the warning about a file, if there were enough records to tell. */
     public void report(String file, Notices notices) {
-        if (records >= TextColumn.ENOUGH_ROWS && values.contents() != Contents.TEXTS) {
-            notices.add(column + " " + values.contents().finding() + " (see --text-column)", file);
+        if (records >= TextColumn.ENOUGH_ROWS && !holdsTexts && !values.holdsTexts()) {
+            notices.add(values.warning(column) + " (see --text-column)", file);
         }
     }
 }

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.data.Teaser;
 
 /**
  * Compares the column that a name selects for the text with the other columns. It is replaced only if it cannot have been
- * meant; where it may have been, a note names the others.
+ * meant; where it may have been, a warning names the others.
  *
  * <pre>
  * article: doc7    sentence: Talks resume.     sentence: ids yield to a column with the name of a text
- * text: A-17       title: Talks resume.        text, with a note: the codes may be what is to be classified
- * text: (empty)    title: Talks resume.        text, with a note: a title is no substitute for a missing article
+ * text: Talks r…   body: Talks resume today.   body: a teaser yields to its article
+ * text: A-17       title: Talks resume.        text, with a warning: the codes may be what is to be classified
+ * text: (empty)    title: Talks resume.        text, with a warning: a title is no substitute for a missing article
  * </pre>
  *
- * <p>A column yields to a clearly better one if it is empty, or holds numbers, ids, dates or URLs. One with an
- * alternative name also yields if it repeats a passage over several rows, or has only a word or two per row.
+ * <p>A column with an alternative name also yields if it repeats a passage over several rows, or has only a word or two per row.
  */
 final class TextColumn {
     /** Fewer rows, as at the start of a stream, say little about a column unless its name agrees. */
@@ -31,97 +31,196 @@ final class TextColumn {
     private static final FieldNames DEFAULT_NAMES = new FieldNames(Map.of(Field.TEXT, Field.TEXT.usual()));
 
     /** Names that as often belong to the id or the context of a text. */
-    private static final Set<String> WHOLES = Set.of("article", "story", "document", "paragraph");
+    private static final Set<String> CONTEXTS = Set.of("article", "story", "document", "paragraph");
 
     private static final Set<String> PARTS = Set.of("paragraph", "sentence");
 
-    private static final Pattern TITLE = Pattern.compile(".*(?:title|headline)");
-
-    /** How the column was selected. */
-    enum Claim {
-        /** By an option. */
-        GIVEN,
-        /** By the name {@code text}, or that of a model's training run. */
-        EXACT,
-        /** By an alternative name. */
-        LOOSE
-    }
-
     private final ColumnSurvey survey;
     private final ColumnProfile named;
-    private final Claim claim;
+    private final ColumnRequest request;
+    private final boolean isGiven;
 
-    /** The other columns that can be the text, the most likely first. */
-    private final List<ColumnProfile> rivals;
+    /** Whether only an alternative name selects the column. */
+    private final boolean isLoose;
 
-    /** Judges the column {@code named}. Those that are {@code taken} by other fields are not its rivals. */
-    TextColumn(ColumnSurvey survey, ColumnProfile named, Claim claim, List<ColumnProfile> taken) {
+    /**
+     * The column to read instead.
+     *
+     * @param isEvidentAtOnce whether the first record of a stream is enough to show it
+     */
+    record Replacement(ColumnProfile column, String note, boolean isEvidentAtOnce) {}
+
+    TextColumn(ColumnSurvey survey, ColumnProfile named, ColumnRequest request, boolean isRecorded) {
         this.survey = survey;
         this.named = named;
-        this.claim = claim;
-        this.rivals = ColumnCandidates.texts(
-                        survey.columns().stream()
-                                .filter(column -> !column.equals(named) && !taken.contains(column))
-                                .toList(),
-                        survey.rows())
-                .stream()
-                .filter(column -> column.contents() == Contents.TEXTS)
+        this.request = request;
+        this.isGiven = request.given().contains(Field.TEXT);
+        this.isLoose = !isGiven && !isRecorded && !isDefault(named);
+    }
+
+    /** Returns the column to read instead, if any. */
+    Optional<Replacement> replacement() {
+        boolean namesArticles = isLoose
+                && request.given().contains(Field.ARTICLE)
+                && survey.column(request.columns().getOrDefault(Field.ARTICLE, ""))
+                        .equals(Optional.of(named));
+        String reason = !named.holdsTexts()
+                ? named.contents().phrase
+                : namesArticles
+                        ? "names the articles"
+                        : named.isProse() ? "repeats its values" : "has only a word or two per row";
+        List<ColumnProfile> rivals = isGiven ? List.of() : rivals();
+        return rivals.stream()
+                .filter(this::yieldsTo)
+                .findFirst()
+                .or(() -> rivals.stream().filter(_ -> namesArticles).findFirst())
+                // A client may send an empty or numeric text first. In the layout of news-please, text is always null.
+                .map(rival -> replace(
+                        rival,
+                        reason,
+                        isLoose || isDefault(rival) || rival.name().equals("maintext")))
+                .or(() -> wholes().stream().filter(this::isTeaserOf).findFirst().map(this::replaceTeaser));
+    }
+
+    private Replacement replace(ColumnProfile better, String reason, boolean isEvidentAtOnce) {
+        List<ColumnProfile> others = rivals().stream()
+                .filter(rival -> !rival.equals(better) && !isDefault(better))
+                .filter(rival -> request.isLabelled() || isStory(rival) || !hasTextName(better))
+                .toList();
+        String note =
+                "the text is read from " + quote(better.name()) + ", because " + quote(named.name()) + " " + reason
+                        + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others))
+                        + " (see --text-column)";
+        return new Replacement(better, note, isEvidentAtOnce);
+    }
+
+    private Replacement replaceTeaser(ColumnProfile whole) {
+        String gaps = whole.filled() < named.filled() ? ", though some rows have nothing else" : "";
+        return replace(whole, "holds teasers" + gaps, true);
+    }
+
+    /** Returns the other columns that can be the text, the most likely first. */
+    private List<ColumnProfile> rivals() {
+        Optional<ColumnProfile> label = survey.find(Field.LABEL, request.columns());
+        List<ColumnProfile> others = survey.columns().stream()
+                .filter(column -> !column.equals(named) && !label.equals(Optional.of(column)))
+                .toList();
+        return ColumnCandidates.texts(others, survey.rows()).stream()
+                .filter(ColumnProfile::holdsTexts)
                 .sorted(Comparator.comparing((ColumnProfile column) -> !isDefault(column))
                         .thenComparing(column -> !hasTextName(column)))
                 .toList();
     }
 
-    /** Returns whether a column is named {@code text}. */
-    static boolean isDefault(ColumnProfile column) {
-        return FieldNames.plain(column.name()).equals(Field.TEXT.usual());
+    private boolean yieldsTo(ColumnProfile rival) {
+        boolean isEvident = rival.isProse() && survey.rows() >= ENOUGH_ROWS;
+        return switch (named.contents()) {
+            case NOTHING -> isStory(rival);
+            case NUMBERS -> hasTextName(rival) || isEvident;
+            case IDS -> hasTextName(named) && (hasTextName(rival) || (isLoose && isEvident));
+            case TEXTS -> isLoose && rival.isProse() && (isAttributeOf(rival) || isContextOf(rival));
+        };
     }
 
-    /** Returns whether a column is named {@code text}, or has one of the alternative names. */
-    static boolean hasTextName(ColumnProfile column) {
-        return DEFAULT_NAMES.isTextName(column.name());
+    /** Recognizes a word that names or describes a text, as in {@code article: Reuters} or {@code content: news}. */
+    private boolean isAttributeOf(ColumnProfile rival) {
+        if (named.isProse() || named.kind() != ValueKind.WORDS) {
+            return false;
+        }
+        boolean isConstant = named.distinct() == 1 && survey.rows() >= ENOUGH_ROWS;
+        return repeatsMore(named, rival)
+                ? hasTextName(rival) || isConstant
+                : hasTextName(rival) && isNamed(named, CONTEXTS);
     }
 
-    /** Returns the column to read instead, if any. */
-    Optional<ColumnProfile> replacement() {
-        return claim == Claim.GIVEN
-                ? Optional.empty()
-                : rivals.stream().filter(this::yieldsTo).findFirst();
+    /** Recognizes an article that is repeated for each of its sentences. */
+    private boolean isContextOf(ColumnProfile rival) {
+        return repeatsMore(named, rival)
+                && !isNamed(named, Set.of("sentence"))
+                && (isNamed(rival, PARTS)
+                        || survey.fraction(rival, named, (part, whole) -> !part.isEmpty() && whole.contains(part))
+                                >= 0.75);
+    }
+
+    /** Returns the columns that may hold the articles of which this one has only teasers, with markup last. */
+    List<ColumnProfile> wholes() {
+        return survey.columns().stream()
+                .filter(column -> request.readsArticles() && !isGiven && !column.equals(named))
+                .filter(column -> Teaser.mayHoldWhole(nameBeside(column)))
+                .sorted(Comparator.comparing(
+                        column -> FieldNames.plain(column.name()).contains("html")))
+                .toList();
+    }
+
+    /** A short story is its own teaser. Beside a label, an uncut text is what was labelled. */
+    private boolean isTeaserOf(ColumnProfile whole) {
+        boolean mayBeSummary = survey.column(Field.LABEL.usual()).isEmpty();
+        double teasers = survey.fraction(named, whole, (text, other) -> {
+            Teaser pair = new Teaser(text, nameBeside(whole), other);
+            return pair.isCut() || (mayBeSummary && pair.isSummary());
+        });
+        return teasers > 0
+                && !repeatsMore(whole, named)
+                && teasers + survey.fraction(named, whole, String::equals) > 0.5;
+    }
+
+    /** Returns a path without the objects that it shares with that of the named column. */
+    private String nameBeside(ColumnProfile other) {
+        String objects = named.name().substring(0, named.name().lastIndexOf('.') + 1);
+        return other.name().substring(other.name().startsWith(objects) ? objects.length() : 0);
     }
 
     /** Returns whether a single row suggests a {@link #replacement}. A title does not, because any client may send one. */
     boolean isDoubtful() {
-        return claim != Claim.GIVEN && rivals.stream().anyMatch(this::mayYieldTo);
+        return !isGiven
+                && rivals().stream()
+                        .filter(rival -> rival.isProse()
+                                && !FieldNames.plain(rival.name()).matches(".*(?:title|headline)"))
+                        .anyMatch(rival -> switch (named.contents()) {
+                            case NOTHING -> false;
+                            case NUMBERS -> true;
+                            case IDS -> isLoose;
+                            case TEXTS -> isLoose && (!named.isProse() || isNamed(rival, PARTS));
+                        });
     }
 
-    private boolean mayYieldTo(ColumnProfile rival) {
-        boolean mayBeText = rival.isProse()
-                && !TITLE.matcher(FieldNames.plain(rival.name())).matches();
-        return yieldsTo(rival)
-                || switch (named.contents()) {
-                    case NOTHING -> false;
-                    case NUMBERS -> mayBeText;
-                    case IDS -> claim == Claim.LOOSE && mayBeText;
-                    case TEXTS -> claim == Claim.LOOSE && mayBeText && (!named.isProse() || isNamed(rival, PARTS));
-                };
+    /** Returns whether a model should record the column, which is so if no record has its text in another field. */
+    boolean isWorthRecording() {
+        return request.isLabelled()
+                && isLoose
+                && hasTextName(named)
+                && named.kind() == ValueKind.WORDS
+                && (named.filled() == survey.rows() || survey.columns().size() == 2);
     }
 
-    /** Returns the most likely of the other columns. */
-    Optional<ColumnProfile> bestRival() {
-        return rivals.stream().findFirst();
+    /** Warns if the column holds no texts, or names the others that fit as well. */
+    Optional<String> warning() {
+        List<ColumnProfile> others = rivals().stream()
+                .filter(rival -> !named.holdsTexts() || fitsAsWell(rival))
+                .toList();
+        if (others.isEmpty()) {
+            return Optional.of(named.warning("column " + quote(named.name())) + " (see --text-column)")
+                    .filter(_ -> !named.holdsTexts() && survey.rows() >= ENOUGH_ROWS);
+        }
+        String start = named.holdsTexts()
+                ? "the text could also be in "
+                : named.warning("column " + quote(named.name())) + "; the text may be in ";
+        return Optional.of(start + ColumnSurvey.names(others) + " (see --text-column)");
     }
 
-    private boolean yieldsTo(ColumnProfile rival) {
-        boolean isEvident = rival.isProse() && hasEnoughRows();
-        return switch (named.contents()) {
-            case NOTHING -> isStory(rival);
-            case NUMBERS -> hasTextName(rival) || isEvident;
-            case IDS -> hasTextName(named) && (hasTextName(rival) || (claim == Claim.LOOSE && isEvident));
-            case TEXTS -> claim == Claim.LOOSE && rival.isProse() && (isAttributeOf(rival) || isContextOf(rival));
-        };
+    /** Any text may be the one that was labelled, but other commands expect a title beside the text. */
+    private boolean fitsAsWell(ColumnProfile rival) {
+        if (isGiven || (named.isProse() && !rival.isProse())) {
+            return false;
+        }
+        boolean isWeak = (!named.isProse() && repeatsMore(named, rival)) || 2 * named.filled() < rival.filled();
+        return isLoose
+                ? request.isLabelled() || isStory(rival) || (isWeak && rival.isProse())
+                : isDefault(rival) || (isWeak && isStory(rival));
     }
 
-    private boolean hasEnoughRows() {
-        return survey.rows() >= ENOUGH_ROWS;
+    private static boolean repeatsMore(ColumnProfile column, ColumnProfile other) {
+        return column.rowsPerValue() >= 1.5 * other.rowsPerValue();
     }
 
     /** A record without a text often has the page that had none, or the message of a failed request. */
@@ -130,71 +229,16 @@ final class TextColumn {
         return hasTextName(column) && column.isProse() && !name.contains("html") && !name.equals("message");
     }
 
-    /** Recognizes a word that names or describes a text, as in {@code article: Reuters} or {@code content: news}. */
-    private boolean isAttributeOf(ColumnProfile rival) {
-        if (named.isProse() || named.kind() != ValueKind.WORDS) {
-            return false;
-        }
-        boolean isConstant = named.distinct() == 1 && hasEnoughRows();
-        return variesMore(rival) ? hasTextName(rival) || isConstant : hasTextName(rival) && isNamed(named, WHOLES);
+    private static boolean isDefault(ColumnProfile column) {
+        return isNamed(column, Set.of(Field.TEXT.usual()));
     }
 
-    /** Recognizes an article that is repeated for each of its sentences. */
-    private boolean isContextOf(ColumnProfile rival) {
-        return variesMore(rival)
-                && !FieldNames.plain(named.name()).equals("sentence")
-                && (isNamed(rival, PARTS) || survey.isPartOf(rival, named));
-    }
-
-    private boolean variesMore(ColumnProfile rival) {
-        return named.rowsPerValue() >= 1.5 * rival.rowsPerValue();
+    /** Returns whether a column is named {@code text}, or has one of the alternative names. */
+    static boolean hasTextName(ColumnProfile column) {
+        return DEFAULT_NAMES.isTextName(column.name());
     }
 
     private static boolean isNamed(ColumnProfile column, Set<String> names) {
         return names.contains(FieldNames.plain(column.name()));
-    }
-
-    /** Explains why another column is read, and names those that fit as well as that one. */
-    String noteOnReading(ColumnProfile replacement, boolean labelled) {
-        String reason = named.contents() != Contents.TEXTS
-                ? named.contents().phrase()
-                : named.isProse() ? "repeats its values" : "has only a word or two per row";
-        List<ColumnProfile> others = rivals.stream()
-                .filter(rival -> !rival.name().equals(replacement.name()) && !isDefault(replacement))
-                .filter(rival -> labelled || isStory(rival) || !hasTextName(replacement))
-                .toList();
-        return "the text is read from " + quote(replacement.name()) + ", because " + quote(named.name()) + " " + reason
-                + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others))
-                + " (see --text-column)";
-    }
-
-    /**
-     * Warns if the column holds no texts, or names the others that fit as well.
-     *
-     * @param labelled whether any text may be the one that was labelled; other commands expect a title beside the text
-     */
-    Optional<String> noteOnKeeping(boolean labelled) {
-        if (named.contents() != Contents.TEXTS) {
-            String others = rivals.isEmpty() ? "" : "; the text may be in " + ColumnSurvey.names(rivals);
-            return Optional.of("column " + quote(named.name()) + " "
-                            + named.contents().finding() + others + " (see --text-column)")
-                    .filter(note -> hasEnoughRows() || !rivals.isEmpty());
-        }
-        List<ColumnProfile> others =
-                rivals.stream().filter(rival -> fitsAsWell(rival, labelled)).toList();
-        return others.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the text could also be in " + ColumnSurvey.names(others) + " (see --text-column)");
-    }
-
-    private boolean fitsAsWell(ColumnProfile rival, boolean labelled) {
-        if (claim == Claim.GIVEN || (named.isProse() && !rival.isProse())) {
-            return false;
-        }
-        boolean isDoubtful = (!named.isProse() && variesMore(rival)) || 2 * named.filled() < rival.filled();
-        if (claim == Claim.EXACT) {
-            return isDefault(rival) || (isDoubtful && isStory(rival));
-        }
-        return labelled || isStory(rival) || (isDoubtful && rival.isProse());
     }
 }

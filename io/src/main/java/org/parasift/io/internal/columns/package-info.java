@@ -1,10 +1,9 @@
 /**
- * Chooses the columns of a table, or the fields of JSON records, by their names and values. Start with {@link
- * ColumnChoice}, which leaves the text to {@link TextColumn}. {@link ColumnGuess} proposes columns for labelled data that
- * lacks the requested ones. Both use a {@link ColumnSurvey} of a {@link TableSource}, whose columns {@link
- * ColumnCandidates} ranks. A {@link ColumnSelector}, such as the library's {@link ColumnsByValue}, applies a choice to
- * each input, and needs {@link StreamColumns} for a pipe. {@link TextCheck} warns about what was read without
- * one. Not public API.
+ * Lets the values of a table, or of JSON records, outrank the names of their fields. Start with {@link ColumnChooser}, which
+ * every command, the library and Spark use. It makes a {@link ColumnChoice} for each {@link TableSource}, and needs {@link
+ * StreamColumns} for a pipe. A choice rests on a {@link ColumnSurvey}, which samples any format as values by path, and on the
+ * rules of {@link TextColumn}. {@link ColumnGuess} proposes {@link ColumnCandidates} for labelled data that lacks the requested
+ * columns. {@link TextCheck} warns about what was read without a choice. Not public API.
  */
 @NullMarked
 package org.parasift.io.internal.columns;

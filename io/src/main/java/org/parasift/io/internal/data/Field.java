@@ -76,8 +76,8 @@ public enum Field {
         return usual;
     }
 
-    /** Returns the option that selects another name. */
-    String option() {
+    /** {@return the option that selects another name} */
+    public String option() {
         return option;
     }
 

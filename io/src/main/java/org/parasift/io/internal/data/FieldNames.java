@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Maps fields to column or JSON member names. An exact match is preferred, then one that ignores case and punctuation,
@@ -203,20 +204,17 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return NONE;
     }
 
-    /** Returns the rule that chooses the text of each row, if a table has several columns that may hold it. */
-    Optional<TextField> textChoice(List<String> columns) {
-        return isWanted(Field.TEXT) && !isNamed(Field.TEXT)
-                ? Optional.of(TextField.ofColumns(columns))
-                        .filter(field -> field.choices().size() > 1)
-                : Optional.empty();
-    }
-
-    /** Returns the index of the path through nested objects that the user named as the text, or -1. */
+    /** Returns the index of the path that the user named as the text, or else of the nearest one that ends in that name, or -1. */
     int findNamedText(List<List<String>> paths) {
         List<String> shown = paths.stream().map(path -> String.join(".", path)).toList();
-        return shown.contains(name(Field.TEXT))
-                ? shown.indexOf(name(Field.TEXT))
-                : find(Field.TEXT, shown, paths.stream().map(TextField::telling).toList());
+        int index = shown.indexOf(name(Field.TEXT));
+        for (int depth : paths.stream().map(List::size).distinct().sorted().toList()) {
+            List<String> level = paths.stream()
+                    .map(path -> path.size() == depth ? TextField.telling(path) : "")
+                    .toList();
+            index = index == NONE ? find(Field.TEXT, shown, level) : index;
+        }
+        return index;
     }
 
     private static int only(Field field, List<String> shown, List<String> names, String name) {
@@ -228,21 +226,25 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return name.isEmpty() ? NONE : first;
     }
 
-    /** Describes a missing field. */
+    /** Describes a missing field. Columns may be numbered, as those of raters are, but a long cell is probably a value. */
     MalformedDataException missing(Field field, List<String> among) {
-        List<String> named = new ArrayList<>(among);
-        named.removeIf(String::isBlank);
-        if (named.stream().anyMatch(name -> !mayBeName(name) && !(isNumbered() && number(name.strip()) >= 0))) {
-            return new MalformedDataException(
-                    0, "no header with a column " + quote(name(field)), "column names in the first row");
-        }
-        int shown = Math.min(MAX_LISTED, named.size());
-        String columns = String.join(", ", named.subList(0, shown))
-                + (shown < named.size() ? " and " + (named.size() - shown) + " more" : "");
+        List<String> named = among.stream().filter(name -> !name.isBlank()).toList();
+        int more = named.size() - MAX_LISTED;
+        String columns = named.stream()
+                .limit(MAX_LISTED)
+                .map(name -> name.length() > MAX_NAME_LENGTH || name.chars().anyMatch(Character::isISOControl)
+                        ? quote(name)
+                        : name)
+                .collect(Collectors.joining(", ", "", more > 0 ? " and " + more + " more" : ""));
         String advice =
                 "; see " + field.option() + (field == Field.LABEL ? ", or add labels with 'parasift label'" : "");
-        return new MalformedDataException(
-                0, "no column " + quote(name(field)), "it among the columns " + columns + advice);
+        return named.stream().anyMatch(name -> name.length() > MAX_NAME_LENGTH)
+                ? new MalformedDataException(
+                        0,
+                        "no header with a column " + quote(name(field)),
+                        "column names in the first row, which has " + columns + advice)
+                : new MalformedDataException(
+                        0, "no column " + quote(name(field)), "it among the columns " + columns + advice);
     }
 
     /**

@@ -2,48 +2,52 @@ package org.parasift.io.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, or else in the one
- * that {@link TextField} chooses. The previous object's path is tried first. Not thread-safe.
+ * Reads the id, text and other fields of the JSON objects of one file. It gives their members to a {@link FieldBinding} by path.
+ * The objects around the previous text are searched first, so that a quoted post does not displace the post. Not thread-safe.
  */
 final class JsonFields {
-    /** The number of distinct sets of member names that are cached. */
-    private static final int MAX_FORMS = 1000;
+    private static final int MAX_DEPTH = 100;
 
+    /** Together, these members identify the article and the paragraph, and so cannot hold the text. */
+    private static final List<String> PLACE = List.of(Field.ARTICLE.usual(), Field.PARAGRAPH.usual());
+
+    /** The number of names, and of sets of names, that are cached. */
+    private static final int MAX_CACHED = 1000;
+
+    private final RecordOptions options;
+    private final Notices notices;
     private final FieldNames names;
     private final String textName;
-    private final String idName;
 
-    /** Where the last search found a text. */
-    private TextLocation location = TextLocation.NONE;
-
-    private @Nullable String otherId;
-    private boolean idSearched;
-    private final Map<Field, String> otherNames = new EnumMap<>(Field.class);
+    private final Map<String, Boolean> matters = new HashMap<>();
+    private final Map<List<List<String>>, FieldBinding> bindings = new HashMap<>();
     private final Map<List<String>, Map<Field, Integer>> known = new HashMap<>();
+    private final Map<Field, String> otherNames = new EnumMap<>(Field.class);
 
-    private final UnusedFields unused;
+    /** The last path that led to a text outside the requested field. */
+    private List<String> path = List.of();
 
-    /** The last path that led to a text. */
-    private String lastPath = "";
+    /** The alternative name of the id, or an empty string; null until an object lacks an id. */
+    private @Nullable String otherId;
 
-    JsonFields(FieldNames names, UnusedFields unused) {
-        this.unused = unused;
-        this.names = names;
+    JsonFields(RecordOptions options, Notices notices) {
+        this.options = options;
+        this.notices = notices;
+        this.names = options.fields();
         this.textName = names.name(Field.TEXT);
-        this.idName = names.name(Field.ID);
     }
 
     /** Why an object has no text. */
@@ -75,10 +79,14 @@ final class JsonFields {
      * The fields of an object.
      *
      * @param requested whether the text is in the requested field
-     * @param watched the members that {@link UnusedFields} examines
+     * @param members the members among which the text was chosen
      */
     record Found(
-            ParsedJson object, @Nullable String id, Text content, boolean requested, Map<String, ParsedJson> watched) {
+            ParsedJson object,
+            @Nullable String id,
+            Text content,
+            boolean requested,
+            Map<List<String>, Member> members) {
         @Nullable
         String text() {
             return content.value;
@@ -97,10 +105,12 @@ final class JsonFields {
         }
     }
 
+    /** A member that is a string or a text in parts, at any depth. */
+    record Member(List<String> path, ParsedJson source, String text) {}
+
     /** Parses a record. Throws {@link MalformedDataException} if the input is not a JSON object. */
     ParsedJson parse(String json) {
-        return ParsedJson.ofObject(
-                json, name -> name.equals(textName) || location.path().contains(name));
+        return ParsedJson.ofObject(json, name -> name.equals(textName) || path.contains(name));
     }
 
     /** Parses a record, and finds its id and text. */
@@ -110,44 +120,153 @@ final class JsonFields {
 
     /** Finds the id and text. */
     Found find(ParsedJson object) {
-        if (location.provisional()) {
-            location = new TextLocation(List.of(), true);
+        ParsedJson requested = object.get(textName);
+        Map<List<String>, Member> members = new LinkedHashMap<>();
+        if (requested == null) {
+            return found(object, search(object, members), Problem.ABSENT, members);
         }
-        Members members = new Members(object);
-        Text text = members.text();
-        if (members.needSearch()) {
-            location = TextLocation.in(object.tree(), names);
-            members = location.path().isEmpty() ? members : new Members(object);
-            text = unlessError(object.tree(), members.text());
-            lastPath = text.value == null ? lastPath : otherText();
-        } else if (text.problem == Problem.OBJECT) {
-            location = insideTextField(object.tree());
-            members = new Members(object);
-            text = members.text();
+        collect(object, List.of(), _ -> false, members);
+        Member own = members.computeIfAbsent(
+                List.of(textName), key -> new Member(key, requested, JsonParagraphs.ofText(requested.tree())));
+        boolean isText = requested.isString() || !own.text.isEmpty();
+        if (!isText && requested.isObject()) {
+            members.clear(); // as in {"value": "…", "language": "en"}
+            return found(object, searchIn(requested, own.path, members), Problem.OBJECT, members);
         }
-        if (members.id() == null && learnIdName(object)) {
-            members = new Members(object);
-        }
-        return new Found(object, members.id(), text, members.inRequestedField.value != null, members.watched);
+        Problem otherwise = requested.isNull() ? Problem.NULL : Problem.OTHER_TYPE;
+        Text text = isText ? Text.of(own.text, requested) : Text.lacking(otherwise);
+        return new Found(object, id(object), text, isText, members);
     }
 
-    /** Searches a text field that is an object, such as {@code {"value": "…", "language": "en"}}. */
-    private TextLocation insideTextField(JsonNode root) {
-        JsonNode alone = JsonNodeFactory.instance.objectNode().set(textName, root.get(textName));
-        List<String> path = TextLocation.in(alone, names).path();
-        return new TextLocation(path.size() > 1 ? path : List.of(), location.provisional());
+    private Found found(
+            ParsedJson object, Optional<Member> chosen, Problem otherwise, Map<List<String>, Member> members) {
+        chosen.ifPresent(member -> path = member.path);
+        Text text = chosen.map(member -> unlessError(object, member)).orElseGet(() -> Text.lacking(otherwise));
+        return new Found(object, id(object), text, false, members);
     }
 
-    /** Looks for an id under another name, in the first object that lacks one. Returns whether it found one. */
-    private boolean learnIdName(ParsedJson object) {
-        if (idSearched) {
-            return false;
+    /** Finds a text that is not in the requested field, and fills {@code members} with those that were compared. */
+    private Optional<Member> search(ParsedJson object, Map<List<String>, Member> members) {
+        if (!path.isEmpty() && !isMessage(path)) {
+            collect(object, List.of(), inner -> leadsToText(inner) || TextField.isName(inner.getLast()), members);
+            members.keySet().removeIf(JsonFields::isMessage);
         }
-        idSearched = true;
-        List<String> top = JsonRows.names(object.tree());
-        int index = names.find(Field.ID, top);
-        otherId = index < 0 ? null : top.get(index);
-        return index >= 0;
+        Optional<Member> previous = Optional.ofNullable(members.get(path));
+        if (previous.isPresent() && !TextField.isEmpty(previous.get().text)) {
+            return members.size() == 1 || names.isNamed(Field.TEXT)
+                    ? previous
+                    : choose(members).or(() -> previous);
+        }
+        return searchIn(object, List.of(), members).or(() -> previous).or(() -> blocks(object));
+    }
+
+    private Optional<Member> searchIn(ParsedJson object, List<String> prefix, Map<List<String>, Member> members) {
+        collect(object, prefix, inner -> inner.size() < MAX_DEPTH, members);
+        return choose(members);
+    }
+
+    private boolean leadsToText(List<String> prefix) {
+        return prefix.size() < path.size() && path.subList(0, prefix.size()).equals(prefix);
+    }
+
+    private static boolean isMessage(List<String> path) {
+        return TextField.isMessage(TextField.telling(path));
+    }
+
+    /** Adds the members that may matter, including those of the objects whose paths {@code enters} accepts. */
+    private void collect(
+            ParsedJson object, List<String> prefix, Predicate<List<String>> enters, Map<List<String>, Member> into) {
+        boolean hasPlace = object.get(PLACE.getFirst()) != null && object.get(PLACE.getLast()) != null;
+        for (ParsedJson.Member member : object.members()) {
+            String name = member.name();
+            ParsedJson value = member.value();
+            boolean wanted = (value.isString() || value.isArray() || value.isObject())
+                    && (cached(matters, name, key -> FieldBinding.matters(names, key)) || path.contains(name))
+                    && !(hasPlace && PLACE.contains(name));
+            if (wanted || value.isObject()) {
+                List<String> inner = new ArrayList<>(prefix);
+                inner.add(name);
+                String text = !wanted ? "" : value.isString() ? value.scalar() : JsonParagraphs.of(name, value.tree());
+                if (value.isString() || !text.isEmpty()) {
+                    into.put(inner, new Member(inner, value, text));
+                }
+                if (value.isObject() && enters.test(inner)) {
+                    collect(value, inner, enters, into);
+                }
+            }
+        }
+    }
+
+    private Optional<Member> choose(Map<List<String>, Member> members) {
+        List<Member> all = List.copyOf(members.values());
+        int index = bind(members).text(i -> all.get(i).text);
+        return index < 0 ? Optional.empty() : Optional.of(all.get(index));
+    }
+
+    private FieldBinding bind(Map<List<String>, Member> members) {
+        return cached(bindings, List.copyOf(members.keySet()), paths -> FieldBinding.ofPaths(names, paths));
+    }
+
+    private static <K, V> V cached(Map<K, V> cache, K key, Function<K, V> compute) {
+        if (cache.size() > MAX_CACHED) {
+            cache.clear();
+        }
+        return cache.computeIfAbsent(key, compute);
+    }
+
+    /** Finds the only member whose elements are typed as paragraphs, whatever its name. */
+    private Optional<Member> blocks(ParsedJson object) {
+        boolean titled = object.get("title") != null || object.get("headline") != null;
+        List<Member> found = object.members().stream()
+                .filter(member -> member.value().isArray()
+                        && JsonParagraphs.isBlocks(member.value().tree(), titled))
+                .map(member -> new Member(
+                        List.of(member.name()),
+                        member.value(),
+                        JsonParagraphs.of(member.name(), member.value().tree())))
+                .toList();
+        return found.stream()
+                .findFirst()
+                .filter(only -> found.size() == 1 && !only.text.isEmpty() && !names.isNamed(Field.TEXT));
+    }
+
+    /** Fails the error response of a web service. */
+    private Text unlessError(ParsedJson object, Member chosen) {
+        if (!isMessage(chosen.path)) {
+            return Text.of(chosen.text, chosen.source);
+        }
+        IntFunction<String> values = i -> {
+            JsonNode value = object.members().get(i).value().tree();
+            return value.isContainerNode() && !value.isEmpty() ? value.toString() : value.asText();
+        };
+        return FieldBinding.error(names, path, chosen.text, object.names(), values)
+                .map(error -> new Text(null, 0, 0, Problem.ERROR_RESPONSE, error))
+                .orElseGet(() -> Text.of(chosen.text, chosen.source));
+    }
+
+    /** Returns the id from the top level, or else from the objects around the text. The first object without one sets its other name. */
+    private @Nullable String id(ParsedJson object) {
+        String name = names.name(Field.ID);
+        String id = scalar(object, name);
+        id = id == null && otherId != null && !otherId.isEmpty() ? scalar(object, otherId) : id;
+        ParsedJson inner = object;
+        for (int i = 0; id == null && inner != null && i < path.size() - 1; i++) {
+            inner = inner.get(path.get(i));
+            id = inner == null ? null : scalar(inner, name);
+        }
+        if (id == null && otherId == null) {
+            otherId = "";
+            List<String> top = object.names();
+            int index = names.find(Field.ID, top);
+            otherId = index < 0 ? "" : top.get(index);
+            return id(object);
+        }
+        return id;
+    }
+
+    private static @Nullable String scalar(ParsedJson object, String name) {
+        ParsedJson value = object.get(name);
+        return value != null && value.isScalar() ? value.scalar() : null;
     }
 
     /** Returns why an object has no text, which may be that the search stopped at the depth limit. */
@@ -156,8 +275,8 @@ final class JsonFields {
         return switch (found.content.problem) {
             case NONE -> "";
             case ABSENT ->
-                depth(found.object.tree()) > TextLocation.MAX_DEPTH
-                        ? "deeply nested objects (expected the text within " + TextLocation.MAX_DEPTH + " levels)"
+                depth(found.object.tree()) > MAX_DEPTH
+                        ? "deeply nested objects (expected the text within " + MAX_DEPTH + " levels)"
                         : "no " + field + " (expected the text in it; see --text-field)";
             case NULL -> field + " is null (expected the text)";
             case OBJECT -> field + " is not a string (expected the text; in pandas, use to_json(orient=\"records\"))";
@@ -176,46 +295,30 @@ final class JsonFields {
 
     /** The text's field name if it differs from the requested one, or an empty string. */
     String otherText() {
-        return String.join(".", location.path());
+        return String.join(".", path);
     }
 
     /** The names that lead to the text that was last found, or none if it is in the requested field. */
     List<String> otherPath(Found found) {
-        return found.requested ? List.of() : location.path();
-    }
-
-    /** Fails the error response of a web service. Labelled records are never responses. */
-    private Text unlessError(JsonNode root, Text found) {
-        String text = found.value;
-        if (text == null || location.path().isEmpty() || names.isNamed(Field.TEXT) || names.isWanted(Field.LABEL)) {
-            return found;
-        }
-        List<String> members = JsonRows.names(root);
-        IntFunction<String> values = i -> {
-            JsonNode value = root.path(members.get(i));
-            return value.isContainerNode() && !value.isEmpty() ? value.toString() : value.asText();
-        };
-        return TextField.error(location.path(), text, members, values)
-                .map(error -> new Text(null, 0, 0, Problem.ERROR_RESPONSE, error))
-                .orElse(found);
+        return found.requested ? List.of() : path;
     }
 
     /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
     Found blank(Found missing) {
         ParsedJson value = missing.has(Problem.ERROR_RESPONSE) ? null : inPlaceOfText(missing.object, "", true);
         return value != null && (value.isNullOrNaN() || (value.isArray() && JsonParagraphs.isEmpty(value.tree())))
-                ? new Found(missing.object, missing.id, Text.of("", value), missing.requested, missing.watched)
+                ? new Found(missing.object, missing.id, Text.of("", value), missing.requested, missing.members)
                 : missing;
     }
 
     /** Returns the first value on the way to a text that is not an object; {@code known} says that the prefix has only text names. */
     private @Nullable ParsedJson inPlaceOfText(ParsedJson object, String prefix, boolean known) {
         for (ParsedJson.Member member : object.members()) {
-            String path = prefix + member.name() + ".";
+            String inner = prefix + member.name() + ".";
             boolean stillKnown = known && names.isTextName(member.name());
-            if (stillKnown || (textName + ".").startsWith(path) || (lastPath + ".").startsWith(path)) {
+            if (stillKnown || (textName + ".").startsWith(inner) || (otherText() + ".").startsWith(inner)) {
                 ParsedJson value =
-                        member.value().isObject() ? inPlaceOfText(member.value(), path, stillKnown) : member.value();
+                        member.value().isObject() ? inPlaceOfText(member.value(), inner, stillKnown) : member.value();
                 if (value != null) {
                     return value;
                 }
@@ -224,119 +327,44 @@ final class JsonFields {
         return null;
     }
 
-    /** Compares the fields of an object with its other members; see {@link UnusedFields}. */
+    /** Compares the fields of an object with its other members; see {@link FieldBinding#check}. */
     void check(Found found, Map<Field, String> values, long line) {
-        UnaryOperator<String> text = name -> JsonParagraphs.ofText(
-                Objects.requireNonNull(found.watched.get(name)).tree());
-        unused.check(values, otherNames, found.watched.keySet(), text, line);
-    }
-
-    /** What an object has in the requested fields and at the current {@link #location}. */
-    private final class Members {
-        private final List<String> path = location.path();
-        private final Map<String, ParsedJson> watched = new LinkedHashMap<>();
-        private Text inRequestedField = Text.lacking(Problem.ABSENT);
-        private Text atPath = Text.lacking(Problem.ABSENT);
-        private @Nullable String id;
-        private @Nullable String innerId;
-
-        /** Whether a text is nearer than the one at the path. */
-        private boolean outranked;
-
-        Members(ParsedJson object) {
-            read(object, 0);
+        if (found.members.size() > 1) {
+            List<Member> all = List.copyOf(found.members.values());
+            bind(found.members)
+                    .check(values, otherNames, i -> all.get(i).text)
+                    .ifPresent(warning -> notices.add(warning, options.place(line)));
         }
-
-        Text text() {
-            return inRequestedField.problem == Problem.ABSENT ? atPath : inRequestedField;
-        }
-
-        @Nullable
-        String id() {
-            return id != null ? id : innerId;
-        }
-
-        /** Returns whether the text may be somewhere else. */
-        boolean needSearch() {
-            return inRequestedField.problem == Problem.ABSENT
-                    && (atPath.value == null || outranked || TextField.isEmpty(atPath.value));
-        }
-
-        private void read(ParsedJson object, int depth) {
-            boolean pathContinues = depth + 1 < path.size();
-            for (ParsedJson.Member member : object.members()) {
-                String name = member.name();
-                ParsedJson value = member.value();
-                boolean onPath = depth < path.size() && name.equals(path.get(depth));
-                outranked |= pathContinues
-                        && !onPath
-                        && !value.isNull()
-                        && TextField.isName(name)
-                        && !TextField.isMessage(name);
-                if (onPath && pathContinues && value.isObject()) {
-                    read(value, depth + 1);
-                } else if (depth == 0 && name.equals(textName)) {
-                    Problem otherwise =
-                            value.isNull() ? Problem.NULL : value.isObject() ? Problem.OBJECT : Problem.OTHER_TYPE;
-                    inRequestedField = textIn(value, JsonParagraphs::ofText, otherwise);
-                } else if (!onPath) {
-                    readOther(name, value, depth);
-                } else if (!pathContinues) {
-                    atPath = textIn(value, parts -> JsonParagraphs.of(name, parts), Problem.ABSENT);
-                }
-            }
-        }
-
-        private void readOther(String name, ParsedJson value, int depth) {
-            if (depth > 0) {
-                innerId = value.isScalar() && name.equals(idName) ? value.scalar() : innerId;
-            } else if (name.equals(idName) || name.equals(otherId)) {
-                id = value.isScalar() && (id == null || name.equals(idName)) ? value.scalar() : id;
-            } else if ((value.isString() || value.isArray()) && unused.matters(name)) {
-                watched.put(name, value);
-            }
-        }
-    }
-
-    /** Reads a string, or joins a text that is stored in parts. */
-    private static Text textIn(ParsedJson value, Function<JsonNode, String> join, Problem otherwise) {
-        if (value.isString()) {
-            return Text.of(value.scalar(), value);
-        }
-        String joined = join.apply(value.tree());
-        return joined.isEmpty() ? Text.lacking(otherwise) : Text.of(joined, value);
     }
 
     /** Returns whether an object has at least one text outside arrays of objects. */
     boolean hasText(JsonNode object) {
         try {
-            return !TextLocation.in(object, names).path().isEmpty();
+            ParsedJson parsed = new ParsedJson(object);
+            return searchIn(parsed, List.of(), new LinkedHashMap<>())
+                    .or(() -> blocks(parsed))
+                    .isPresent();
         } catch (MalformedDataException several) {
             return true;
         }
     }
 
     boolean isTextName(String name) {
-        String plain = FieldNames.plain(name);
         return name.equals(textName)
-                || plain.equals(Field.TEXT.usual())
-                || Field.TEXT.others().contains(plain)
-                || (TextField.isFormat(name) && location.path().stream().anyMatch(TextField::isFormat))
-                || (!location.path().isEmpty()
-                        && name.equals(location.path().getLast())
-                        && !TextField.VALUES.contains(name));
+                || TextField.isKnown(name)
+                || (TextField.isFormat(name) && path.stream().anyMatch(TextField::isFormat))
+                || (!path.isEmpty() && name.equals(path.getLast()) && !TextField.VALUES.contains(name));
     }
 
     /** Returns the path of the text that {@link #find} found in this object. */
     List<String> path(JsonNode object) {
-        return object.has(textName) ? List.of(textName) : location.path();
+        return object.has(textName) ? List.of(textName) : path;
     }
 
     /** Discards the remembered path, which belonged to a wrapper. */
     void forget() {
-        location = new TextLocation(List.of(), location.provisional());
-        lastPath = "";
-        idSearched = false;
+        path = List.of();
+        otherId = null;
     }
 
     /** Collects the requested fields other than the text, from the top level, the text's object or the metadata. */
@@ -345,23 +373,28 @@ final class JsonFields {
         JsonNode root = found.object.tree();
         add(root.path("metadata"), values);
         add(root.path("meta"), values);
-        if (location.path().size() > 1) {
-            add(TextLocation.at(root, location.path().subList(0, location.path().size() - 1)), values);
+        if (path.size() > 1) {
+            add(at(root, path.subList(0, path.size() - 1)), values);
         }
         add(root, values);
         addArticleId(root, values);
         String label = names.name(Field.LABEL);
         if (!values.containsKey(Field.LABEL) && label.contains(".")) {
-            JsonNode nested = TextLocation.at(root, List.of(label.split("\\.", -1)));
+            JsonNode nested = at(root, List.of(label.split("\\.", -1)));
             add(JsonNodeFactory.instance.objectNode().set(label, nested), values);
         }
         return values;
     }
 
+    /** Returns the value that these names lead to, or a missing node. */
+    private static JsonNode at(JsonNode root, List<String> path) {
+        return path.isEmpty() ? root : at(root.path(path.getFirst()), path.subList(1, path.size()));
+    }
+
     /** Reads {@code "article": {"id": …}}, unless that object holds the text and so is the record itself. */
     private void addArticleId(JsonNode root, Map<Field, String> values) {
         String name = names.name(Field.ARTICLE);
-        if (names.isWanted(Field.ARTICLE) && !location.path().contains(name)) {
+        if (names.isWanted(Field.ARTICLE) && !path.contains(name)) {
             value(Field.ARTICLE, root.path(name).path(Field.ID.usual())).ifPresent(id -> {
                 values.put(Field.ARTICLE, id);
                 otherNames.put(Field.ARTICLE, name);
@@ -376,10 +409,7 @@ final class JsonFields {
 
     private void add(JsonNode object, Map<Field, String> values) {
         List<String> among = JsonRows.names(object);
-        if (known.size() > MAX_FORMS) {
-            known.clear();
-        }
-        known.computeIfAbsent(among, names::find).forEach((field, index) -> {
+        cached(known, among, names::find).forEach((field, index) -> {
             if (field != Field.TEXT) {
                 JsonNode found = object.path(among.get(index));
                 // An object, such as a description of the category, does not replace a label from the metadata.

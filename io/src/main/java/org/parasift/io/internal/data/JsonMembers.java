@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads all members of JSON records whose text field is not known yet. */
-final class JsonMembers {
+public final class JsonMembers {
     private static final int MAX_DEPTH = 4;
 
     private JsonMembers() {}
@@ -63,7 +63,8 @@ final class JsonMembers {
                 .orElseGet(() -> Stream.of(object));
     }
 
-    private static Map<String, String> values(JsonNode record) {
+    /** Returns the values of a record by path. A text in parts is joined. */
+    public static Map<String, String> values(JsonNode record) {
         Map<String, String> values = new LinkedHashMap<>();
         add(record, "", 1, values);
         return values;
@@ -73,7 +74,10 @@ final class JsonMembers {
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             String path = prefix + member.getKey();
             JsonNode value = member.getValue();
-            if (!value.isObject() || isScores(value)) {
+            String joined = TextField.isKnown(member.getKey()) ? JsonParagraphs.of(member.getKey(), value) : "";
+            if (!joined.isEmpty()) {
+                values.put(path, joined);
+            } else if (!value.isObject() || isScores(value)) {
                 values.put(path, value.isContainerNode() ? value.toString() : value.asText(""));
             }
             if (value.isObject() && depth < MAX_DEPTH) {

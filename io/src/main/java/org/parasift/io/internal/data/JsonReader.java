@@ -70,7 +70,7 @@ public final class JsonReader extends DataReader {
         super(window, options);
         String mark = window.input().isMarked() ? "\uFEFF" : "";
         this.objects = new JsonSequence(window, options, notices, before + mark);
-        this.fields = new JsonFields(options.fields(), new UnusedFields(options, notices));
+        this.fields = new JsonFields(options, notices);
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
         this.sampler = new RowSampler(articles, fields.otherNames(), this::readEntry, this::isIdle);

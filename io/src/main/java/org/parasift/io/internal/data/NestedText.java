@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * Finds the text of Parquet rows if it lies in a struct, list or map. Such rows are searched as JSON objects are, both by
@@ -16,8 +13,6 @@ import java.util.function.IntFunction;
  */
 public final class NestedText {
     private final JsonFields fields;
-    private final FieldNames names;
-    private final Map<List<String>, Optional<TextField>> choices = new HashMap<>();
     private List<String> path = List.of();
 
     /**
@@ -31,8 +26,7 @@ public final class NestedText {
 
     /** Prepares to search the rows of one table. */
     public NestedText(RecordOptions options) {
-        this.names = options.fields();
-        this.fields = new JsonFields(options.fields(), new UnusedFields(options, new Notices()));
+        this.fields = new JsonFields(options, new Notices());
     }
 
     /**
@@ -66,25 +60,6 @@ public final class NestedText {
         } catch (MalformedDataException several) {
             return true; // each row decides
         }
-    }
-
-    /**
-     * Chooses the text of a row that has no nested text.
-     *
-     * @param cells returns the value in a column, or an empty string
-     * @return the index of the column that holds the text, or -1 if the table has only one that can
-     * @throws MalformedDataException if the row is an error response
-     */
-    public int column(List<String> columns, IntFunction<String> cells) {
-        Optional<TextField> choice = choices.computeIfAbsent(columns, names::textChoice);
-        int column = choice.map(field -> field.choose(cells)).orElse(-1);
-        Optional<String> error = column < 0
-                ? Optional.empty()
-                : TextField.error(List.of(columns.get(column)), cells.apply(column), columns, cells);
-        if (error.isPresent()) {
-            throw new MalformedDataException(0, error.get());
-        }
-        return column;
     }
 
     /** {@return the names that lead to the text that {@link #find} last found, unless that is the requested column} */

@@ -71,6 +71,19 @@ final class ParsedJson {
                 : start + scalar.length();
     }
 
+    /** Wraps a tree, which has no source. */
+    ParsedJson(JsonNode node) {
+        source = "";
+        token = node.asToken();
+        start = 0;
+        end = 0;
+        scalar = node.asText();
+        missing = node.isNull();
+        tree = node;
+        node.properties()
+                .forEach(member -> members.add(new Member(member.getKey(), new ParsedJson(member.getValue()))));
+    }
+
     /** Returns the text of the whole record. */
     String source() {
         return source;
@@ -118,6 +131,22 @@ final class ParsedJson {
     /** Returns the members of an object in order, including those with a repeated name. */
     List<Member> members() {
         return members;
+    }
+
+    /** Returns the names of the {@link #members}. */
+    List<String> names() {
+        return members.stream().map(Member::name).toList();
+    }
+
+    /** Returns the last member with a name, or null if there is none. */
+    @Nullable
+    ParsedJson get(String name) {
+        for (int i = members.size() - 1; i >= 0; i--) {
+            if (members.get(i).name.equals(name)) {
+                return members.get(i).value;
+            }
+        }
+        return null;
     }
 
     /** Returns the value as a tree, which is the same one on every call. */

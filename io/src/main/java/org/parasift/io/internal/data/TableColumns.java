@@ -3,10 +3,8 @@ package org.parasift.io.internal.data;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,19 +15,15 @@ final class TableColumns {
 
     private final Map<Field, Integer> columns;
     private final Map<Field, String> names = new EnumMap<>(Field.class);
-    private final Map<String, Integer> watched = new LinkedHashMap<>();
     private final List<String> header;
     private final RecordOptions options;
     private final Notices notices;
-
-    /** Chooses the text column of each row; null if it is the same in all. */
-    private final @Nullable TextField choice;
+    private final FieldBinding binding;
 
     /** The text columns that were reported. */
     private final Set<Integer> told = new HashSet<>();
 
     private final WrittenText texts;
-    private final UnusedFields unused;
 
     /**
      * Locates the fields and reports those with an alternative name.
@@ -41,24 +35,18 @@ final class TableColumns {
         this.header = header;
         this.options = options;
         this.notices = notices;
-        this.choice = options.fields().textChoice(header).orElse(null);
+        this.binding = FieldBinding.ofColumns(options.fields(), header, columns.getOrDefault(Field.TEXT, -1));
         this.texts = new WrittenText(options, notices);
-        this.unused = new UnusedFields(options, notices);
         if (belowTitle) {
             notices.add("skipped lines above the header", options.name());
         }
         columns.forEach((field, column) -> {
             names.put(field, header.get(column));
-            boolean later = field == Field.TEXT && choice != null;
+            boolean later = field == Field.TEXT && binding.varies();
             if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH && !later) {
                 tell(field, column);
             }
         });
-        for (int i = 0; i < header.size(); i++) {
-            if (!columns.containsValue(i) && unused.matters(header.get(i))) {
-                watched.putIfAbsent(header.get(i), i);
-            }
-        }
     }
 
     /** Locates the fields of a table without a header by their numbers. */
@@ -94,10 +82,10 @@ final class TableColumns {
 
     /** Returns the index of the column that holds the text of a row, which is another one if {@link #text()} is empty. */
     int text(IntFunction<String> cells) {
-        if (choice == null) {
+        if (!binding.varies()) {
             return text();
         }
-        int column = choice.choose(cells);
+        int column = binding.text(cells);
         if (told.add(column)) {
             tell(Field.TEXT, column);
         }
@@ -106,10 +94,7 @@ final class TableColumns {
 
     /** Returns the error of a row that is an error response among the articles of a web service, or an empty string. */
     String error(int text, IntFunction<String> cells) {
-        return choice == null || options.fields().isWanted(Field.LABEL)
-                ? ""
-                : TextField.error(List.of(header.get(text)), cells.apply(text), header, cells)
-                        .orElse("");
+        return binding.error(text, cells).orElse("");
     }
 
     /**
@@ -132,9 +117,8 @@ final class TableColumns {
         return values;
     }
 
-    /** Compares the fields of a well-formed row with its other columns; see {@link UnusedFields}. */
+    /** Compares the fields of a well-formed row with its other columns; see {@link FieldBinding#check}. */
     void check(Map<Field, String> values, IntFunction<String> cells, long line) {
-        unused.check(
-                values, names, watched.keySet(), name -> cells.apply(Objects.requireNonNull(watched.get(name))), line);
+        binding.check(values, names, cells).ifPresent(warning -> notices.add(warning, options.place(line)));
     }
 }

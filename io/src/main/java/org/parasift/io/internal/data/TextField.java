@@ -1,17 +1,11 @@
 package org.parasift.io.internal.data;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.parasift.io.internal.json.NestedFields;
 
 /**
@@ -43,18 +37,6 @@ final class TextField {
 
     private static final Pattern EMPTY = Pattern.compile("\\s*+(?:NA|NaN|nan|None|null|NULL|\\\\N)?\\s*+");
     private static final Pattern SERIALIZED = Pattern.compile("\\s*+(?:\\[\\s*+[\\[\\]{\"']|\\{)");
-
-    /** A member that reports a failed request, as its plain name and its value. */
-    private static final Pattern FAILURE =
-            Pattern.compile("(?is)(?:code|status|statuscode)=(?:[45]\\d\\d(?:\\.0)?|error|fail)|(?:success|ok)=false");
-
-    /** The values of a member {@code error} that report no error, in lower case and with only their letters and digits. */
-    private static final Pattern NO_ERROR = Pattern.compile(
-            "0*|2000?|f|false|n|no|na|nan|nil|null|undefined|empty|ok|okay"
-                    + "|success(?:ful)?|(?:err(?:or)?)?none|noerr(?:ors?)?(?:found|occurred|reported|detected)?|notapplicable");
-
-    /** What says nothing in such a value: the names in an object, and punctuation. */
-    private static final Pattern ERROR_SYNTAX = Pattern.compile("[\"']\\w++[\"']\\s*+:|[^\\p{L}\\p{N},]");
 
     private enum Kind {
         KNOWN,
@@ -248,31 +230,5 @@ final class TextField {
     /** Returns whether a name may also be that of the status message of a web service. */
     static boolean isMessage(String name) {
         return Field.plain(name).equals(MESSAGE);
-    }
-
-    /**
-     * Returns the error of a record whose chosen text is only the message of a failed request.
-     *
-     * @param names the names of the record's fields
-     * @param values returns the value of one of these
-     */
-    static Optional<String> error(List<String> path, String text, List<String> names, IntFunction<String> values) {
-        if (!isMessage(telling(path))) {
-            return Optional.empty();
-        }
-        boolean failed = IntStream.range(0, names.size())
-                .filter(i -> !isEmpty(values.apply(i)))
-                .anyMatch(i -> reportsFailure(Field.plain(names.get(i)), values.apply(i)));
-        String reason = "an error response (expected an article, not " + quote(text) + "; --text-field "
-                + quote(String.join(".", path)) + " reads it as one)";
-        return failed ? Optional.of(reason) : Optional.empty();
-    }
-
-    private static boolean reportsFailure(String name, String value) {
-        if (!name.equals("error")) {
-            return FAILURE.matcher(name + "=" + value).matches();
-        }
-        String parts = ERROR_SYNTAX.matcher(value).replaceAll("").toLowerCase(Locale.ROOT);
-        return !Stream.of(parts.split(",", -1)).allMatch(NO_ERROR.asMatchPredicate());
     }
 }

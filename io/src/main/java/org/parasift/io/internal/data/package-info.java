@@ -6,9 +6,10 @@
  * {@code RowSample}.
  *
  * <p>Delimited text, sheets and Parquet share {@code HeaderSearch} and {@code TableColumns}. Parquet rows with a nested
- * text go through the JSON reader. {@code TextField} chooses the text in all formats. {@code ColumnNumbers} decides whether a
+ * text go through the JSON reader. {@code TextField} ranks the fields by name, and a {@code FieldBinding} finds the text of
+ * each record in all formats. {@code ColumnNumbers} decides whether a
  * table has no header, and {@code FirstRows} then finds its separator. A JSON record becomes a {@code ParsedJson}, in which
- * {@code JsonFields} looks up the fields, and {@code TextLocation} searches for a text that is not where it was before.
+ * {@code JsonFields} looks up the fields.
  *
  * <p>{@link org.parasift.io.internal.data.Field} lists the recognized column names. {@link org.parasift.io.internal.data.Decompression},
  * {@link org.parasift.io.internal.data.EncodedInput} and {@link org.parasift.io.internal.data.TextDecoder} turn bytes into text. Output goes

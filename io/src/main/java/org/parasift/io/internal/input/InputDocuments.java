@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnSelector;
-import org.parasift.io.internal.columns.ColumnsByValue;
 import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.MalformedDataException;
@@ -57,7 +57,8 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private long replaced;
     private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
-    private ColumnSelector columns;
+    private final List<String> localNames;
+    private @Nullable ColumnSelector columns;
     private TextCheck texts = new TextCheck();
 
     /** Opens files that are not on the default file system. */
@@ -79,7 +80,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             Opener files,
             List<String> localNames,
             Notices notices) {
-        this.columns = new ColumnsByValue(localNames, notices);
+        this.localNames = List.copyOf(localNames);
         this.notices = notices;
         this.share =
                 new ReadProgress(sources.stream().map(FolderFiles.Entry::name).toList());
@@ -282,7 +283,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             replaced += done.replaced();
             notices.addAll(done.notices);
             // The later parts of a file say nothing about the whole column.
-            if (options.firstLine() == 1 && !columns.hasWarned(source.name())) {
+            if (options.firstLine() == 1 && columns != null && !columns.hasWarned(source.name())) {
                 texts.report(InputFiles.shown(source.name()), notices);
             }
             blank = done.blank();
@@ -296,6 +297,9 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         InputStream raw = files.open(name);
         try {
             texts = new TextCheck();
+            if (columns == null) {
+                columns = ColumnChooser.ofLibrary(localNames, options, notices);
+            }
             ColumnSelector.Selection input = columns.select(name, share.counted(raw, name), options);
             return DocumentReaders.open(input.bytes(), source, input.options(), blank, share.mayBlock(name));
         } catch (IOException | RuntimeException e) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** In the tables, a row is repeated with its placeholders filled in, and - stands for no change or no note. */
 class ColumnChoiceTest {
@@ -48,7 +49,7 @@ class ColumnChoiceTest {
             ``                        | {"text": "TEXT", "tag": "tPART", "mood": LABEL}     | -        | could also be in 'mood'
             """)
     void labelledData(String header, String row, String text, String note) {
-        assertChoice(table(header, row, ROWS), new ColumnRequest(LABELLED, Set.of(), Map.of()), text, note);
+        assertChoice(table(header, row, ROWS), new ColumnRequest(LABELLED, Set.of(), Map.of(), false), text, note);
     }
 
     @ParameterizedTest
@@ -66,7 +67,7 @@ class ColumnChoiceTest {
             1  | ``               | {"html": "", "markdown": "TEXT"}                             | -        | -
             """)
     void unlabelledData(int rows, String header, String row, String text, String note) {
-        assertChoice(table(header, row, rows), new ColumnRequest(UNLABELLED, Set.of(), Map.of()), text, note);
+        assertChoice(table(header, row, rows), new ColumnRequest(UNLABELLED, Set.of(), Map.of(), true), text, note);
     }
 
     @ParameterizedTest
@@ -79,31 +80,31 @@ class ColumnChoiceTest {
             sku       | sku,text               | A-ROW,TEXT          | sku      | 'sku' holds ids
             """)
     void aTrainingColumn(String recorded, String header, String row, String text, String note) {
-        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(Field.TEXT, recorded));
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(Field.TEXT, recorded), true);
         assertChoice(table(header, row, ROWS), request, text, note);
     }
 
     @Test
     void aColumnThatTheUserNamedIsNeverReplaced() {
-        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(Field.TEXT), Map.of());
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(Field.TEXT), Map.of(), true);
         assertChoice(table("text,body", "ROW,TEXT", ROWS), request, "-", "'text' holds numbers");
     }
 
     @Test
     void aFewEmptyCellsDoNotReplaceAColumn() {
         TableSource file = table("text,body\n,The first has no text", "TEXT,Some other words ROW", ROWS);
-        assertChoice(file, new ColumnRequest(UNLABELLED, Set.of(), Map.of()), "-", "-");
+        assertChoice(file, new ColumnRequest(UNLABELLED, Set.of(), Map.of(), true), "-", "-");
     }
 
     @Test
     void aTableInsideAnArticleIsNotExamined() {
         TableSource page = source("a.md", "# Results\n\nstory|title\n1|Talks resume today\n");
-        assertChoice(page, new ColumnRequest(UNLABELLED, Set.of(), Map.of()), "-", "-");
+        assertChoice(page, new ColumnRequest(UNLABELLED, Set.of(), Map.of(), true), "-", "-");
     }
 
     @Test
     void aTrainingColumnStillIdentifiesATableWithoutASuffix() {
-        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(Field.TEXT, "sentence"));
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(Field.TEXT, "sentence"), true);
         assertChoice(source("standard input", "n,sentence\n1,Talks resume today\n"), request, "sentence", "-");
     }
 
@@ -111,18 +112,15 @@ class ColumnChoiceTest {
     void filesThatDisagreeShareNoChoice() {
         List<TableSource> files =
                 List.of(source("a.csv", "text,body\n,Talks resume today"), source("b.csv", "text\nAll is well"));
-        SharedChoice choice = SharedChoice.of(files, new ColumnRequest(UNLABELLED, Set.of(), Map.of()));
-        assertThat(choice.changes()).isEmpty();
-        assertThat(choice.isShared()).isFalse();
+        assertThat(chooser(files).forFiles().text()).isEqualTo("text");
+        assertThat(chooser(files).isShared()).isFalse();
     }
 
     @Test
     void aFileWithoutAnyTextAgreesWithTheOthers() {
         List<TableSource> files =
                 List.of(source("a.csv", "id,text,body\n1,,"), source("b.csv", "id,text,body\n2,,Talks resume today"));
-        assertThat(SharedChoice.of(files, new ColumnRequest(UNLABELLED, Set.of(), Map.of()))
-                        .changes())
-                .isEqualTo(Map.of(Field.TEXT, "body"));
+        assertThat(chooser(files).forFiles().text()).isEqualTo("body");
     }
 
     @ParameterizedTest
@@ -132,7 +130,7 @@ class ColumnChoiceTest {
             article,paragraph,text | aPART,ROW,TEXT | false
             """)
     void aNamedArticleColumnWithoutNumbersMeansFileOrder(String header, String row, boolean inOrder) {
-        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(Field.ARTICLE), Map.of());
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(Field.ARTICLE), Map.of(), true);
         assertThat(ColumnChoice.of(table(header, row, ROWS), request).changes().containsKey(Field.PARAGRAPH))
                 .isEqualTo(inOrder);
     }
@@ -147,15 +145,21 @@ class ColumnChoiceTest {
             Is this row data or a question?,no                  | false
             """)
     void aHeaderMayDescribeItsColumns(String first, boolean isHeader) {
-        assertThat(ColumnSurvey.ofFirstRows(table(first, "TEXT,ANSWER", ROWS)).hasHeader())
+        assertThat(ColumnSurvey.ofAnyColumns(table(first, "TEXT,ANSWER", ROWS), _ -> false)
+                        .hasHeader())
                 .isEqualTo(isHeader);
+    }
+
+    private static ColumnChooser chooser(List<TableSource> files) {
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(), true);
+        return new ColumnChooser(request, ReadSettings.DEFAULT, same -> same, _ -> {}).examine(files);
     }
 
     private static void assertChoice(TableSource file, ColumnRequest request, String text, String note) {
         ColumnChoice choice = ColumnChoice.of(file, request);
         assertThat(choice.changes().getOrDefault(Field.TEXT, "-")).isEqualTo(text);
         if (note.equals("-")) {
-            assertThat(choice.notes()).isEmpty();
+            assertThat(choice.notes()).allMatch(other -> other.startsWith("read like the model"));
         } else {
             assertThat(String.join("\n", choice.notes())).contains(note);
         }

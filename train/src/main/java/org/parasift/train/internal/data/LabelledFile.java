@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.parasift.io.internal.columns.ColumnRequest;
-import org.parasift.io.internal.columns.SharedChoice;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.HtmlText;
@@ -70,15 +69,12 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
                 DEFAULTS.encoding(),
                 DEFAULTS.isJson(),
                 DEFAULTS.largestRecord());
-        SharedChoice choice = SharedChoice.of(
-                List.of(source), new ColumnRequest(TrainingColumns.byField(CsvColumns.USUAL), Set.of(), Map.of()));
-        CorpusOptions options = TrainingColumns.replace(DEFAULTS, choice.changes());
-        List<String> notes = new ArrayList<>(choice.notes());
-        LabelledReader reader = new LabelledReader(source, options, true, notes::add);
+        ColumnRequest request = new ColumnRequest(TrainingColumns.byField(CsvColumns.USUAL), Set.of(), Map.of(), false);
+        List<String> notes = new ArrayList<>();
+        LabelledReader reader = new LabelledReader(source, DEFAULTS, request, true, notes::add);
         try {
             T corpus = reader.read(parser);
-            return new LabelledFile<>(
-                    corpus, TrainingColumns.replace(options, reader.guessed()).columns(), notes);
+            return new LabelledFile<>(corpus, reader.options().columns(), notes);
         } catch (InputException failure) {
             throw reader.question()
                     .map(guess -> new InputException(source.name(), 0, guess.finding(), guess.candidates(), failure))

@@ -2,22 +2,21 @@ package org.parasift.train.internal.data;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.parasift.io.internal.columns.ColumnChoice;
 import org.parasift.io.internal.columns.ColumnGuess;
+import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
-import org.parasift.io.internal.data.Field;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
 
-/** Reads a file of labelled data. If it lacks a column, training continues with the only ones that fit. Not thread-safe. */
+/** Reads a file of labelled data with the chosen columns. If it lacks a column, training continues with the only ones that fit. Not thread-safe. */
 public final class LabelledReader {
     private final TableSource source;
-    private final CorpusOptions options;
     private final boolean training;
     private final Consumer<String> notes;
-    private Map<Field, String> guessed = Map.of();
+    private CorpusOptions options;
     private Optional<ColumnGuess> question = Optional.empty();
 
     /** Reads and checks the data. */
@@ -25,12 +24,19 @@ public final class LabelledReader {
         T parse(InputStream in, String name, CorpusOptions options) throws IOException;
     }
 
-    /** Prepares to read a file. Unless it is for {@code training}, a missing column is always an error. */
-    public LabelledReader(TableSource source, CorpusOptions options, boolean training, Consumer<String> notes) {
+    /** Chooses the columns of a file. Unless it is for {@code training}, a missing column is always an error. */
+    public LabelledReader(
+            TableSource source,
+            CorpusOptions options,
+            ColumnRequest request,
+            boolean training,
+            Consumer<String> notes) {
+        ColumnChoice choice = ColumnChoice.of(source, request);
         this.source = source;
-        this.options = options;
+        this.options = TrainingColumns.replace(options, choice.changes());
         this.training = training;
-        this.notes = notes;
+        this.notes = note -> notes.accept(source.name() + ": " + note);
+        choice.notes().forEach(this.notes);
     }
 
     /** Reads the data, or throws {@link InputException}. */
@@ -43,21 +49,21 @@ public final class LabelledReader {
                 question = guess;
                 throw failure;
             }
-            guessed = guess.get().best();
-            notes.accept(source.name() + ": " + guess.get().notice());
+            options = TrainingColumns.replace(options, guess.get().best());
+            notes.accept(guess.get().notice());
             return parse(parser);
         }
     }
 
     private <T> T parse(Parser<T> parser) throws IOException {
         try (InputStream in = source.bytes().open()) {
-            return parser.parse(in, source.name(), TrainingColumns.replace(options, guessed));
+            return parser.parse(in, source.name(), options);
         }
     }
 
-    /** Returns the columns that were read in place of missing ones. */
-    public Map<Field, String> guessed() {
-        return guessed;
+    /** Returns the options with the columns in use, which {@link #read} may change. */
+    public CorpusOptions options() {
+        return options;
     }
 
     /** Returns the candidates if reading failed because the user must choose among them. */
