@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.internal.columns.CommandColumns;
@@ -18,6 +19,7 @@ import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.train.internal.data.TrainingColumns;
@@ -149,9 +151,11 @@ public final class InputOptions extends ArticleOptions {
         return Math.max(1, threads);
     }
 
-    /** Returns the files and folders as the user named them. */
+    /** Returns the files and folders as the user named them, without the logs that a shell lists with them for {@code *}. */
     public List<String> names() {
-        return List.of(names);
+        List<String> inputs =
+                Stream.of(names).filter(name -> !FolderFiles.isRemovalLog(name)).toList();
+        return inputs.isEmpty() ? List.of(names) : inputs;
     }
 
     /** Describes the inputs and options, which must match to resume a run. */

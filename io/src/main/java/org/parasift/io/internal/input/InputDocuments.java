@@ -133,8 +133,6 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         for (String name : names) {
             if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
                 sources.addAll(FolderFiles.entries(name, options, notices));
-            } else if (FolderFiles.isRemovalLog(name)) { // as a shell lists it for *
-                notices.skip("the log of a run in place", "", name);
             } else {
                 sources.add(new FolderFiles.Entry(name, ""));
             }
