@@ -86,6 +86,14 @@ class LinesTest {
     }
 
     @Test
+    void endlessBlankLinesEndTheFile() throws IOException {
+        Path file = Files.writeString(folder.resolve("blank.txt"), "Follow us\n" + "\r\n".repeat(300_000));
+        Run run = labels(file, "--lenient");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("blank.txt:100003: more than 100000 blank lines in a row; the rest of the file");
+    }
+
+    @Test
     void aGivenCharacterSetIsNotGuessed() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("west.txt"), "Follow us\nA café in Paris\n", StandardCharsets.ISO_8859_1);

@@ -93,6 +93,20 @@ final class ByteWindow implements Closeable {
         return bytes[start + distance] & 0xFF;
     }
 
+    /** Returns the length of a byte order mark at the start, or 0. Files that were joined have one each. */
+    int markLength() throws IOException {
+        return peek(0) == 0xEF && peek(1) == 0xBB && peek(2) == 0xBF ? 3 : 0;
+    }
+
+    /** Returns the number of line terminator bytes at the start, without a last CR, whose LF may be on its way. */
+    int blankLength() {
+        int length = 0;
+        while (length < size() && isLineEnd(length)) {
+            length++;
+        }
+        return length > 0 && length == size() && bytes[end - 1] == '\r' ? length - 1 : length;
+    }
+
     /** Returns whether so many bytes from the start contain an ASCII string. */
     boolean contains(String ascii, int length) {
         return raw(start, start + length).contains(ascii);

@@ -15,8 +15,8 @@ import org.parasift.io.internal.data.DelimitedRow.Cell;
 
 /**
  * Parses a table with Commons CSV, which reads each byte as one ISO 8859-1 character. Quoting follows RFC 4180 until a row
- * can be read only with {@code \"} for a quote, as Spark and R write it. A plain list, which has one column and was
- * written without quoting, may also have lines such as {@code "Go," he said.} Not thread-safe.
+ * can be read only with {@code \"} for a quote, as Spark and R write it. A plain list and the output of sqlite3 are
+ * written without quoting, and may also have values such as {@code "Go," he said.} Not thread-safe.
  *
  * <p>Three options of Commons CSV 1.14.1 stay off because they corrupt text: {@code trailingData} drops quotation marks,
  * {@code lenientEof} swallows the rows after an unclosed quote, and {@code escape} puts a line break into {@code C:\new}.
@@ -28,7 +28,7 @@ final class CsvParser implements RowParser {
     private final ByteWindow window;
     private final char delimiter;
     private final int columns;
-    private final boolean mayBeList;
+    private final boolean mayBeUnquoted;
     private final long largest;
     private boolean backslashes;
     private boolean quoting = true;
@@ -45,31 +45,36 @@ final class CsvParser implements RowParser {
      *
      * @param separator the byte between values, or 0 for a single column
      * @param columns the number of columns, or 0 if it is not known
-     * @param mayBeList whether the table has one column and no sign that all its values are quoted
+     * @param mayBeUnquoted whether a row with broken quotes may have been written without quoting
      * @param largest the maximum size of a row in bytes
      */
-    CsvParser(ByteWindow window, char separator, int columns, boolean mayBeList, long largest) {
+    CsvParser(ByteWindow window, char separator, int columns, boolean mayBeUnquoted, long largest) {
         this.window = window;
         this.delimiter = separator == 0 ? NO_DELIMITER : separator;
         this.columns = columns;
-        this.mayBeList = mayBeList;
+        this.mayBeUnquoted = mayBeUnquoted;
         this.largest = largest;
     }
 
     @Override
     public @Nullable DelimitedRow next(long line) throws IOException {
+        DelimitedRow blank = window.peek(0) < 0 ? null : DelimitedRow.takeBlankLines(window);
+        if (blank != null) {
+            records = null;
+            return blank;
+        }
         try {
-            Parsed row = mayBeList ? parseInList() : parseInEitherDialect();
+            Parsed row = mayBeUnquoted ? parseQuotedOrNot() : parseInEitherDialect();
             return row == null ? null : DelimitedRow.take(window, row.length, row.cells, backslashes);
         } catch (RowTooLarge e) {
-            return new OversizedRow(window, largest).skipCsv(delimiter, backslashes, line);
+            return new OversizedRow(window, largest).takeCsv(delimiter, backslashes, line);
         } catch (CSVException e) {
             throw exhausted ? RowParser.unclosedQuote(line) : RowParser.textAfterQuote(line);
         }
     }
 
     /** A quote that is still open at the end stays an error, because the file may be cut off inside a value. */
-    private @Nullable Parsed parseInList() throws IOException {
+    private @Nullable Parsed parseQuotedOrNot() throws IOException {
         boolean hadBackslashes = backslashes;
         try {
             return parseInEitherDialect();
@@ -120,10 +125,15 @@ final class CsvParser implements RowParser {
     }
 
     private @Nullable Parsed parse() throws IOException {
-        Iterator<CSVRecord> current = records != null ? records : open();
+        int mark = window.markLength();
+        records = mark > 0 ? null : records; // Commons CSV would take the mark for text
+        if (mark > 0 && window.peek(mark) < 0) {
+            return new Parsed(List.of(new Cell(mark, mark, false)), mark);
+        }
+        Iterator<CSVRecord> current = records != null ? records : open(mark);
         records = null; // after an exception, the parser is in the middle of a row
         try {
-            Parsed row = current.hasNext() ? locate(current.next()) : null;
+            Parsed row = current.hasNext() ? locate(current.next(), mark) : null;
             records = current;
             return row;
         } catch (UncheckedIOException e) {
@@ -131,7 +141,7 @@ final class CsvParser implements RowParser {
         }
     }
 
-    private Iterator<CSVRecord> open() throws IOException {
+    private Iterator<CSVRecord> open(int skipped) throws IOException {
         exhausted = false;
         return CSVFormat.RFC4180
                 .builder()
@@ -139,14 +149,14 @@ final class CsvParser implements RowParser {
                 .setQuote(quoting ? Character.valueOf('"') : null)
                 .setIgnoreSurroundingSpaces(true)
                 .get()
-                .parse(new Input())
+                .parse(new Input(skipped))
                 .iterator();
     }
 
     /** Finds the bytes of each value, which Commons CSV does not report. Unquoted values keep the spaces around them. */
-    private Parsed locate(CSVRecord record) throws IOException {
+    private Parsed locate(CSVRecord record, int mark) throws IOException {
         List<Cell> cells = new ArrayList<>(record.size());
-        int end = -1;
+        int end = mark - 1;
         for (int i = 0; i < record.size(); i++) {
             String value = record.get(i);
             int start = end + 1;
@@ -160,7 +170,7 @@ final class CsvParser implements RowParser {
             while (!endsValue(end)) {
                 end++;
             }
-            cells.add(quoted ? new Cell(first + 1, last, true) : new Cell(start, end, false));
+            RowParser.add(cells, quoted ? new Cell(first + 1, last, true) : new Cell(start, end, false));
         }
         if (end > largest) {
             throw new RowTooLarge();
@@ -181,19 +191,27 @@ final class CsvParser implements RowParser {
         return quotes;
     }
 
-    /** Passes the window to Commons CSV without consuming it, and stops a row that outgrows the limit. */
+    /** Passes the window to Commons CSV without consuming it, and stops a row that outgrows a limit. */
     private final class Input extends Reader {
         /** The stream offset of the next byte. */
-        private long position = window.offset(window.start());
+        private long position;
 
         private boolean escaped;
+
+        /** The number of delimiters, quoted or not, after the first {@link #MAX_COLUMNS} bytes of the current row. */
+        private int delimiters;
+
+        Input(int skipped) {
+            this.position = window.offset(window.start()) + skipped;
+        }
 
         @Override
         public int read(char[] into, int offset, int length) throws IOException {
             // The parser asks for more only when it has used all, so these bytes are of one row.
             int given = (int) (position - window.offset(window.start()));
             long allowed = Math.min(largest, Integer.MAX_VALUE) + "\r\n".length() - given;
-            if (allowed <= 0) {
+            delimiters = given < MAX_COLUMNS ? 0 : delimiters;
+            if (allowed <= 0 || delimiters > MAX_COLUMNS) {
                 throw new RowTooLarge();
             }
             if (window.peek(given) < 0) {
@@ -205,6 +223,9 @@ final class CsvParser implements RowParser {
             int count = (int) Math.min(Math.min(length, allowed), window.end() - from);
             for (int i = 0; i < count; i++) {
                 into[offset + i] = (char) (bytes[from + i] & 0xFF);
+            }
+            for (int i = 0; given >= MAX_COLUMNS && i < count; i++) {
+                delimiters += into[offset + i] == delimiter ? 1 : 0;
             }
             if (backslashes) {
                 hideEscapedQuotes(into, offset, offset + count);

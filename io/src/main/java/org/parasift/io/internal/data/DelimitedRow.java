@@ -17,6 +17,9 @@ final class DelimitedRow {
     private static final Pattern ESCAPED_QUOTE = Pattern.compile("[\"\\\\](\")");
     private static final int UNKNOWN = -1;
 
+    /** Fewer blank lines are parsed faster than a parser starts again. */
+    private static final int MANY_BLANK_LINES = 16;
+
     /** The range of a value in its row, without enclosing quotes; {@code to} is exclusive. */
     record Cell(int from, int to, boolean quoted, Backslash backslash) {
         Cell(int from, int to, boolean quoted) {
@@ -67,6 +70,19 @@ final class DelimitedRow {
                 bytes, window.offset(start), length, cells, backslashes, TextDecoder.lines(bytes, 0, bytes.length));
     }
 
+    /** Consumes a run of many empty lines as one blank row, or returns null if the window does not start with one. */
+    static @Nullable DelimitedRow takeBlankLines(ByteWindow window) {
+        int size = window.blankLength();
+        if (size < MANY_BLANK_LINES) {
+            return null;
+        }
+        byte[] bytes = Arrays.copyOfRange(window.bytes(), window.start(), window.start() + size);
+        long offset = window.offset(window.start());
+        window.pass(window.start() + size);
+        return new DelimitedRow(
+                bytes, offset, 0, List.of(new Cell(0, 0, false)), false, TextDecoder.lines(bytes, 0, size));
+    }
+
     /** Creates a row that exceeds the record limit from its first bytes and the values within them. */
     static DelimitedRow oversized(byte[] head, List<Cell> cells, boolean backslashes, long lines) {
         return new DelimitedRow(head, 0, UNKNOWN, cells, backslashes, lines);
@@ -106,13 +122,18 @@ final class DelimitedRow {
         return cells.get(index).quoted;
     }
 
-    /** Returns whether the first value begins with a quote that does not enclose it. */
-    boolean beginsWithLiteralQuote() {
-        int first = 0;
-        while (first < length && Character.isWhitespace(bytes[first])) {
-            first++;
+    /** Returns whether a value begins with a quote that does not enclose it. */
+    boolean hasLiteralQuote() {
+        for (Cell cell : cells) {
+            int first = cell.from;
+            while (first < cell.to && Character.isWhitespace(bytes[first])) {
+                first++;
+            }
+            if (!cell.quoted && first < cell.to && bytes[first] == '"') {
+                return true;
+            }
         }
-        return first < length && bytes[first] == '"' && !isQuoted(0);
+        return false;
     }
 
     /** Returns whether a value contains only spaces and tabs. */

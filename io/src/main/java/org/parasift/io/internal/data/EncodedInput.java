@@ -1,13 +1,11 @@
 package org.parasift.io.internal.data;
 
-import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -15,10 +13,11 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +30,14 @@ public final class EncodedInput extends FilterInputStream {
 
     /** The number of bytes that can refute a named charset, as far as they are ready. */
     private static final int SAMPLE = 1 << 18;
+
+    /** The mark of UTF-32LE begins with that of UTF-16LE. */
+    private static final List<ByteOrderMark> MARKS = List.of(
+            ByteOrderMark.UTF_8,
+            ByteOrderMark.UTF_32LE,
+            ByteOrderMark.UTF_32BE,
+            ByteOrderMark.UTF_16LE,
+            ByteOrderMark.UTF_16BE);
 
     private final boolean byteOrderMark;
 
@@ -84,21 +91,11 @@ public final class EncodedInput extends FilterInputStream {
         return mark(head).map(mark -> Charset.forName(mark.getCharsetName())).or(() -> unmarkedUtf16(head));
     }
 
-    /** Reads a copy of the first bytes, because a {@link BOMInputStream} on a pipe would wait for more than it returns. */
     private static Optional<ByteOrderMark> mark(byte[] head) {
-        try (BOMInputStream in = BOMInputStream.builder()
-                .setInputStream(new ByteArrayInputStream(head))
-                .setByteOrderMarks(
-                        ByteOrderMark.UTF_8,
-                        ByteOrderMark.UTF_16LE,
-                        ByteOrderMark.UTF_16BE,
-                        ByteOrderMark.UTF_32LE,
-                        ByteOrderMark.UTF_32BE)
-                .get()) {
-            return Optional.ofNullable(in.getBOM());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // bytes in memory can always be read
-        }
+        return MARKS.stream()
+                .filter(mark ->
+                        Arrays.equals(mark.getBytes(), 0, mark.length(), head, 0, Math.min(mark.length(), head.length)))
+                .findFirst();
     }
 
     private static Optional<Charset> unmarkedUtf16(byte[] head) {

@@ -13,6 +13,9 @@ final class HeaderSearch {
     /** The score of a row whose text column is recognized only by its ending, such as {@code post_content}. */
     private static final int GUESSED = 1;
 
+    /** Only so many chars of a cell are compared with names. At the wrong separator, a cell is a whole line of any length. */
+    private static final int LONGEST_NAME = 1 << 12;
+
     private final FieldNames fields;
     private int score = -1;
     private long filled;
@@ -25,7 +28,10 @@ final class HeaderSearch {
     }
 
     /** Examines the next row, and returns whether it is the best header so far. */
-    boolean offer(List<String> cells) {
+    boolean offer(List<String> row) {
+        List<String> cells = row.stream()
+                .map(cell -> cell.substring(0, Math.min(cell.length(), LONGEST_NAME)))
+                .toList();
         long count = cells.stream().filter(cell -> !cell.isBlank()).count();
         if (count == 0) {
             afterBlank = true;

@@ -4,17 +4,20 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.DelimitedRow.Cell;
 
 /**
- * Skips a row that exceeds the record limit, in bounded memory, so that the rows after it are still read. Commons CSV 1.14.1
- * cannot: it has no limit, and holds each value as a whole.
+ * Scans a row that exceeds the record limit or may have too many values, in bounded memory, so that the rows after it are still
+ * read. Commons CSV 1.14.1 cannot: it has no limit, and holds all values of a row as a whole.
  */
 final class OversizedRow {
     private final ByteWindow window;
 
-    /** The bytes within the limit. */
-    private final byte[] head;
+    private final long largest;
+
+    /** The bytes within the limit, once the row has exceeded it. Until then, the window holds them. */
+    private byte @Nullable [] head;
 
     private long position;
     private long lines;
@@ -22,10 +25,10 @@ final class OversizedRow {
     /** The byte before the {@link #position}, or -1 at the end of the input. */
     private int current;
 
-    /** Starts at the beginning of a window that holds more than {@code largest} bytes. */
+    /** Starts at the beginning of a window; {@code largest} is the record limit. */
     OversizedRow(ByteWindow window, long largest) {
         this.window = window;
-        this.head = Arrays.copyOfRange(window.bytes(), window.start(), window.start() + (int) largest);
+        this.largest = largest;
     }
 
     /** Consumes a TSV row, which ends with the line on which its known {@code length} ends, and returns its leading values. */
@@ -33,12 +36,13 @@ final class OversizedRow {
         while (position <= length || !endsLine()) {
             advance();
         }
-        return leading(cells.stream().filter(cell -> cell.to() < head.length).toList(), backslashes);
+        return row(cells, backslashes);
     }
 
-    /** Consumes a CSV row and returns its leading values. Throws {@link MalformedDataException} if its quotes are broken. */
-    DelimitedRow skipCsv(char delimiter, boolean backslashes, long line) throws IOException {
+    /** Consumes a CSV row, which may turn out to be within the limit. Throws {@link MalformedDataException} if its quotes are broken. */
+    DelimitedRow takeCsv(char delimiter, boolean backslashes, long line) throws IOException {
         List<Cell> cells = new ArrayList<>();
+        position = window.markLength();
         do {
             long from = position;
             advance();
@@ -56,11 +60,11 @@ final class OversizedRow {
             if (current != delimiter && !endsLine()) {
                 throw RowParser.textAfterQuote(line);
             }
-            if (to < head.length) {
-                cells.add(new Cell((int) from, (int) to, quoted));
+            if (to <= largest) {
+                RowParser.add(cells, new Cell((int) from, (int) to, quoted));
             }
         } while (current == delimiter);
-        return leading(cells, backslashes);
+        return row(cells, backslashes);
     }
 
     /** Advances from an opening quote to the byte after the closing one. */
@@ -84,11 +88,17 @@ final class OversizedRow {
         }
     }
 
-    private DelimitedRow leading(List<Cell> cells, boolean backslashes) throws IOException {
-        if (current == '\r' && window.peek(0) == '\n') {
+    private DelimitedRow row(List<Cell> cells, boolean backslashes) throws IOException {
+        boolean pair = current == '\r' && window.peek(head == null ? (int) position : 0) == '\n';
+        byte[] kept = head;
+        if (kept == null) {
+            return DelimitedRow.take(window, (int) position - 1, cells, backslashes);
+        }
+        if (pair) {
             advance();
         }
-        return DelimitedRow.oversized(head, cells, backslashes, lines);
+        List<Cell> leading = cells.stream().filter(cell -> cell.to() < largest).toList();
+        return DelimitedRow.oversized(kept, leading, backslashes, lines);
     }
 
     private boolean endsLine() {
@@ -96,9 +106,13 @@ final class OversizedRow {
     }
 
     private void advance() throws IOException {
+        if (head == null && position > largest) {
+            head = Arrays.copyOfRange(window.bytes(), window.start(), window.start() + (int) largest);
+            window.pass(window.start() + (int) position);
+        }
         int previous = current;
-        current = window.peek(0);
-        window.pass(window.start() + (current < 0 ? 0 : 1));
+        current = window.peek(head == null ? (int) position : 0);
+        window.pass(window.start() + (head == null || current < 0 ? 0 : 1));
         position++;
         lines += current == '\r' || (current == '\n' && previous != '\r') ? 1 : 0;
     }

@@ -1,10 +1,15 @@
 package org.parasift.io.internal.data;
 
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.data.DelimitedRow.Cell;
 
 /** Parses the rows of a delimited table from a {@link ByteWindow}. It waits for no input beyond the row that it needs. */
 interface RowParser {
+    /** The maximum number of columns. A row with more values has one further cell, which holds all the rest. */
+    int MAX_COLUMNS = 100_000;
+
     /**
      * Consumes the next row, which may be {@linkplain DelimitedRow#isOversized oversized}, or returns null at the end.
      *
@@ -13,6 +18,21 @@ interface RowParser {
      */
     @Nullable
     DelimitedRow next(long line) throws IOException;
+
+    /** Appends a cell to those of a row, within {@link #MAX_COLUMNS}. */
+    static void add(List<Cell> cells, Cell cell) {
+        if (cells.size() <= MAX_COLUMNS) {
+            cells.add(cell);
+        } else {
+            Cell rest = cells.removeLast();
+            cells.add(new Cell(rest.from() - (rest.quoted() ? 1 : 0), cell.to() + (cell.quoted() ? 1 : 0), false));
+        }
+    }
+
+    /** Describes a number of cells. */
+    static String columns(int count) {
+        return (count > MAX_COLUMNS ? "more than " + MAX_COLUMNS : count) + " columns";
+    }
 
     static MalformedDataException unclosedQuote(long line) {
         return brokenQuote(line, "a quoted value that never ends", "a closing quote before the end of the file");

@@ -85,7 +85,7 @@ final class RowSample {
         int end = 0;
         for (; end < window.size() && !window.isLineEnd(end); end++) {
             if (separator != 0 && window.bytes()[window.start() + end] == (byte) separator) {
-                cells.add(new Cell(start, end, false));
+                RowParser.add(cells, new Cell(start, end, false));
                 start = end + 1;
             }
         }
@@ -93,7 +93,7 @@ final class RowSample {
         if (!window.ended() && end + 1 >= window.size()) {
             return null;
         }
-        cells.add(new Cell(start, end, false));
+        RowParser.add(cells, new Cell(start, end, false));
         parser = newParser();
         return DelimitedRow.take(window, end, cells, false);
     }

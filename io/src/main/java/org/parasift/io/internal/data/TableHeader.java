@@ -35,8 +35,10 @@ record TableHeader(
 
     private static final int HEAD = 1 << 16;
 
+    private static final Pattern BLANK = Pattern.compile("[\\s\",;|]*+");
+
     private static final int MAX_SEPARATOR_LINE = 20;
-    private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[,;\t|]*[\r\n]");
+    private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[,;\t|]*(?:\r\n|[\r\n])");
 
     /**
      * Finds and consumes the header. It waits for further lines only if the first has no text column.
@@ -51,6 +53,10 @@ record TableHeader(
         }
         while (true) {
             boolean whole = window.ended() || window.size() > HEAD;
+            if (whole) {
+                awaitFirstLine(window, options.largest());
+            }
+            refuseSpacedTable(window);
             Candidate best = null;
             for (char separator : separators(window).toCharArray()) {
                 Candidate found = find(window, fields, separator, whole);
@@ -60,15 +66,49 @@ record TableHeader(
                 return best.header(window, options, decoder);
             }
             if (whole) {
-                throw new MalformedDataException(0, "an empty file", "a table with a header line");
+                String found =
+                        BLANK.matcher(window.raw(window.start(), window.end())).matches() && window.ended()
+                                ? "an empty file"
+                                : "no header in the first " + HeaderSearch.ROWS + " rows";
+                throw new MalformedDataException(0, found, "a table with a header line");
             }
             window.fill();
         }
     }
 
+    /** Reads until the window holds the first line that is not empty, however wide the table is. */
+    private static void awaitFirstLine(ByteWindow window, long largest) throws IOException {
+        long limit = Math.max(HEAD, largest);
+        int at = 0;
+        while (at <= limit && window.peek(at) >= 0 && window.isLineEnd(at)) {
+            at++;
+        }
+        if (at > limit) {
+            throw new MalformedDataException(0, "more than " + limit + " bytes of blank lines", "a table");
+        }
+        while (at <= limit && window.peek(at) >= 0 && !window.isLineEnd(at)) {
+            at++;
+        }
+        if (at > limit) {
+            throw new MalformedDataException(1, RecordOptions.tooLarge(largest));
+        }
+        window.peek(at + "\r\n".length());
+    }
+
+    private static void refuseSpacedTable(ByteWindow window) {
+        UnsupportedFormat.refuseSpacedTable(window.raw(window.start(), Math.min(window.start() + HEAD, window.end())));
+    }
+
+    private static void requireWidth(int columns, long line) {
+        if (columns > RowParser.MAX_COLUMNS) {
+            throw new MalformedDataException(
+                    line, RowParser.columns(columns), "fewer; remove those that are not needed");
+        }
+    }
+
     private static TableHeader numbered(
             ByteWindow window, RecordOptions options, TextDecoder decoder, BooleanSupplier stalled) throws IOException {
-        while (firstLine(window) == window.size() && window.size() < MAX_SEPARATOR_LINE && window.fill()) {}
+        for (int at = 0; at < MAX_SEPARATOR_LINE && window.peek(at) >= 0 && window.peek(at) != '\n'; at++) {}
         FieldNames fields = options.fields();
         int skipped = separatorLine(window);
         FirstRows sample = FirstRows.read(window, separators(window), skipped, options.largest(), stalled);
@@ -76,10 +116,13 @@ record TableHeader(
             sample = sample.orOneColumn(window, skipped);
         }
         if (sample.rows().isEmpty()) {
+            awaitFirstLine(window, options.largest());
             throw window.ended()
                     ? new MalformedDataException(0, "an empty file", "a table")
                     : new MalformedDataException(1, RecordOptions.tooLarge(options.largest()));
         }
+        refuseSpacedTable(window);
+        requireWidth(sample.width(), 1);
         OptionalInt header = ColumnNumbers.header(fields, sample.cells());
         if (header.isPresent()) {
             FirstRows.Row named = sample.rows().get(header.getAsInt());
@@ -102,36 +145,25 @@ record TableHeader(
         return firstRows.map(sample -> sample.rows().get(0));
     }
 
+    /** Returns whether the table may have been written without any quoting, as plain lists and the output of sqlite3 are. */
+    boolean mayBeUnquoted() {
+        return (separator == 0 || separator == '|') && !allQuoted;
+    }
+
+    /** Returns the separators to try, as ISO 8859-1. */
     private static String separators(ByteWindow window) {
-        String declared = declaredSeparator(window);
-        return declared.isEmpty() ? SEPARATORS : declared;
+        return declaration(window).map(line -> line.group(1)).orElse(SEPARATORS);
     }
 
     /** Returns the length of a first line that declares the separator, with its terminator, or 0. */
     private static int separatorLine(ByteWindow window) {
-        if (declaredSeparator(window).isEmpty()) {
-            return 0;
-        }
-        int end = window.start() + firstLine(window);
-        return end
-                - window.start()
-                + (window.raw(end, Math.min(end + 2, window.end())).equals("\r\n") ? 2 : 1);
+        return declaration(window).map(Matcher::end).orElse(0);
     }
 
-    /** Returns the length of the first line, as far as it has arrived. */
-    private static int firstLine(ByteWindow window) {
-        int length = 0;
-        while (length < window.size() && !window.isLineEnd(length)) {
-            length++;
-        }
-        return length;
-    }
-
-    /** Returns the separator that the first line declares, as ISO 8859-1, or an empty string. */
-    private static String declaredSeparator(ByteWindow window) {
-        int end = Math.min(window.start() + MAX_SEPARATOR_LINE, window.end());
-        Matcher line = SEPARATOR_LINE.matcher(window.raw(window.start(), end));
-        return line.lookingAt() ? line.group(1) : "";
+    private static Optional<Matcher> declaration(ByteWindow window) {
+        int end = Math.min(window.start() + MAX_SEPARATOR_LINE + 1, window.end());
+        return Optional.of(SEPARATOR_LINE.matcher(window.raw(window.start(), end)))
+                .filter(Matcher::lookingAt);
     }
 
     /**
@@ -188,7 +220,7 @@ record TableHeader(
      */
     private static @Nullable Candidate find(ByteWindow window, FieldNames fields, char separator, boolean whole)
             throws IOException {
-        RowSample sample = new RowSample(window, separator, 0, whole);
+        RowSample sample = new RowSample(window, separator, separatorLine(window), whole);
         HeaderSearch search = new HeaderSearch(fields);
         Candidate best = null;
         for (int rows = 0; rows < HeaderSearch.ROWS && (best == null || !best.isSure()); rows++) {
@@ -196,9 +228,12 @@ record TableHeader(
             if (row == null) {
                 break;
             }
+            if (row.values().count() > RowParser.MAX_COLUMNS && best != null) {
+                continue; // it fails as a row
+            }
+            requireWidth(row.values().count(), row.line());
             List<String> names = row.values().texts();
-            boolean hint = row.line() == 1 && !declaredSeparator(window).isEmpty();
-            if (!hint && search.offer(names)) {
+            if (search.offer(names)) {
                 best = new Candidate(separator, row, names, search.score(), search.isFirst(), search.isSure());
             }
         }

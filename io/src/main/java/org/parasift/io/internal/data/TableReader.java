@@ -136,9 +136,9 @@ public final class TableReader extends DataReader {
             if (isHeader(row)) {
                 notices.add(TableColumns.REPEATED_HEADER, place(begin));
             } else if (blankRows && width == 1 && isEmpty(row)) {
-                blankLines++;
+                blankLines += row.lines();
             } else if (!isEmpty(row) || (blankRows && row.count() == width && !row.isRule())) {
-                if (header.separator() == 0 && row.beginsWithLiteralQuote()) {
+                if (header.mayBeUnquoted() && row.hasLiteralQuote()) {
                     notices.add("unescaped quotation marks were kept as text", place(begin));
                 }
                 String wrong = wrongCount(row);
@@ -169,10 +169,11 @@ public final class TableReader extends DataReader {
             tabs.sampleCommas(stalled);
             return tabs;
         }
-        boolean mayBeList = header.separator() == 0 && !header.allQuoted();
-        return mayBeList && TSV_NAME.matcher(options.name()).find()
+        return header.mayBeUnquoted()
+                        && width == 1
+                        && TSV_NAME.matcher(options.name()).find()
                 ? new TsvParser(window, 1, true, options.largest())
-                : new CsvParser(window, header.separator(), width, mayBeList, options.largest());
+                : new CsvParser(window, header.separator(), width, header.mayBeUnquoted(), options.largest());
     }
 
     /** Returns whether a row repeats the header, as in concatenated tables. */
@@ -217,7 +218,7 @@ public final class TableReader extends DataReader {
                     names, written, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
         }
         String model = header.firstRow().isPresent() ? "the other rows" : "the header";
-        return count == width ? "" : count + " columns (expected " + width + ", as in " + model + ")";
+        return count == width ? "" : RowParser.columns(count) + " (expected " + width + ", as in " + model + ")";
     }
 
     private boolean isRowName(DelimitedRow row) {

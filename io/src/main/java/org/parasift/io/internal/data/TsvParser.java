@@ -97,6 +97,10 @@ final class TsvParser implements RowParser {
         if (window.peek(0) < 0) {
             return null;
         }
+        DelimitedRow blank = DelimitedRow.takeBlankLines(window);
+        if (blank != null) {
+            return blank;
+        }
         List<Cell> cells = new ArrayList<>();
         int length = split(cells);
         if (columns > 0 && cells.size() != columns && !backslashes && window.contains("\\\"", length)) {
@@ -117,7 +121,7 @@ final class TsvParser implements RowParser {
     /** Replaces the cells with those of the next row, and returns its length. */
     private int split(List<Cell> cells) throws IOException {
         cells.clear();
-        int end = -1;
+        int end = window.markLength() - 1;
         do {
             int start = end + 1;
             Cell quoted = window.peek(start) == '"' ? quotedValue(start, cells.size()) : null;
@@ -125,7 +129,7 @@ final class TsvParser implements RowParser {
             while (!endsValue(window.peek(end)) && end <= searched) {
                 end++;
             }
-            cells.add(quoted == null ? new Cell(start, end, false) : quoted);
+            RowParser.add(cells, quoted == null ? new Cell(start, end, false) : quoted);
         } while (window.peek(end) == '\t' && end <= searched);
         return end;
     }

@@ -53,6 +53,10 @@ public final class UnsupportedFormat {
     /** Matches a label and the first two of its numbered features. */
     private static final Pattern LIBSVM = Pattern.compile("[-+0-9.,]++(?: (?:qid|[0-9]++):[-+0-9.eE]++){2}(?!\\S)");
 
+    /** Matches quoted column names and the start of a row, with spaces between the values. */
+    private static final Pattern SPACED = Pattern.compile(
+            "\"[^\"\\s]++\"(?:(?: \"[^\"\\s]++\")++\\r?\\n(?:\"[^\"]*+\"|[-.\\d]++)|\\r?\\n\"1\") [-\"\\d]");
+
     private UnsupportedFormat() {}
 
     /** Describes a file whose suffix is that of an unsupported format, and how to convert it. */
@@ -71,6 +75,16 @@ public final class UnsupportedFormat {
         }
         if (LIBSVM.matcher(head).lookingAt()) {
             throw new MalformedDataException(0, "feature vectors in LIBSVM format", "a table or JSON with the texts");
+        }
+    }
+
+    /** Throws {@link MalformedDataException} if a text begins like a table whose separator is a space. */
+    public static void refuseSpacedTable(String start) {
+        if (SPACED.matcher(start).lookingAt()) {
+            throw new MalformedDataException(
+                    1,
+                    "values separated by spaces, as R's write.table saves them",
+                    "commas, semicolons, tabs or bars; save the table with write.csv");
         }
     }
 

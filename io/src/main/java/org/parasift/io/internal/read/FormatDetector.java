@@ -200,6 +200,7 @@ final class FormatDetector {
 
     /** Detects a table whose first line names a text column, and refuses anything else that looks like a table. */
     private static Optional<Format> table(String start, ReadSettings options) {
+        UnsupportedFormat.refuseSpacedTable(start);
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty()
                 && headers(start, options).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {

@@ -27,6 +27,12 @@ import org.parasift.io.internal.document.ReadSettings;
 public final class LineBatches implements Closeable {
     private static final int SIZE = 1 << 18;
 
+    /** Each line of a batch may get a result or a message, which needs more memory than a short line. */
+    private static final int MAX_LINES = 1 << 14;
+
+    /** More empty lines in a row end the file. They compress so well that a tiny file would keep a run busy for minutes. */
+    private static final int MAX_BLANK_LINES = 100_000;
+
     private final Deque<String> names;
     private final ReadProgress share;
     private final ReadSettings options;
@@ -37,6 +43,7 @@ public final class LineBatches implements Closeable {
     private byte[] buffer = new byte[SIZE];
     private int held;
     private long line;
+    private int blankLines;
 
     /** Creates a reader for files and {@value InputFiles#STANDARD_INPUT}, without opening any. */
     public LineBatches(List<String> names, ReadSettings options, InputStream standardInput) {
@@ -134,20 +141,25 @@ public final class LineBatches implements Closeable {
     private @Nullable Batch read() throws IOException {
         EncodedInput open = in == null ? openNext() : in;
         while (true) {
+            if (blankLines > MAX_BLANK_LINES) {
+                in = null;
+                open.close();
+                String place = InputFiles.shown(name) + ":" + (line + 1);
+                return failed(
+                        line + 1,
+                        place + ": more than " + MAX_BLANK_LINES + " blank lines in a row" + IoMessages.REST_UNREAD);
+            }
             boolean ended = fill(open);
-            int end = ended ? held : afterLastLine();
+            long first = line + 1;
+            int end = countLines(ended);
             if (end > 0) {
-                byte[] bytes = Arrays.copyOf(buffer, end);
                 Batch batch = new Batch(
                         InputFiles.shown(name),
-                        line + 1,
-                        bytes,
+                        first,
+                        Arrays.copyOf(buffer, end),
                         Optional.empty(),
                         options.largestRecord(),
                         open.knownCharset(options.encoding()));
-                for (byte b : bytes) {
-                    line += b == '\n' ? 1 : 0;
-                }
                 System.arraycopy(buffer, end, buffer, 0, held - end);
                 held -= end;
                 return batch;
@@ -183,9 +195,26 @@ public final class LineBatches implements Closeable {
         return false;
     }
 
+    /** Counts the lines of the next batch, and returns the index after them. */
+    private int countLines(boolean ended) {
+        long last = line + MAX_LINES;
+        int end = 0;
+        for (int i = 0; i < held; i++) {
+            if (buffer[i] == '\n') {
+                blankLines = i == end || (i == end + 1 && buffer[end] == '\r') ? blankLines + 1 : 0;
+                end = i + 1;
+                if (++line == last || blankLines > MAX_BLANK_LINES) {
+                    return end;
+                }
+            }
+        }
+        return ended ? held : end;
+    }
+
     /** Skips an oversized line that fills the buffer, and keeps what follows it. */
     private Batch withoutLine(InputStream open) throws IOException {
         line++;
+        blankLines = 0;
         int end;
         do {
             held = open.readNBytes(buffer, 0, buffer.length);
@@ -212,15 +241,8 @@ public final class LineBatches implements Closeable {
         in = EncodedInput.open(open, options.encoding());
         in.warnOfUtf8(notices, InputFiles.shown(name));
         held = 0;
+        blankLines = 0;
         return in;
-    }
-
-    private int afterLastLine() {
-        int end = held;
-        while (end > 0 && buffer[end - 1] != '\n') {
-            end--;
-        }
-        return end;
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.parasift.io.internal.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
@@ -62,6 +64,10 @@ class TableRowsTest {
         t.csv => text␊"We go on␊"Now," he said, "go."␊last    => 2 "We go on | 3 "Now," he said, "go." | 4 last
         t.csv => text␊one␊"cut␊off                            => 2 one | 3 ends: a quoted value that never ends
         t.csv => "text"␊"Go," he said␊"two"                   => 2 ends: text after a closing quote
+        t.csv => id|text␊1|"Go," he said␊2|"a|b"␊3|"We go␊4|"Now," he said => 2 "Go," he said | 3 a|b | 4 "We go | 5 "Now," he said
+        t.csv => "id"|"text"␊1|"Go," he said␊2|two            => 2 ends: text after a closing quote
+        t.csv => text,id␊one,1␊\uFEFF"text",id␊\uFEFF"a,b",2␊\uFEFFc,3␊\uFEFF => 2 one | 4 a,b | 5 c
+        t.tsv => text␉id␊one␉1␊\uFEFFtext␉id␊\uFEFF"a␊b"␉2␊\uFEFF => 2 one | 4 a␊b
         """)
     void quotes(String name, String table, String expected) throws IOException {
         byte[] bytes = table.replace('␊', '\n').replace('␉', '\t').getBytes(UTF_8);
@@ -136,6 +142,54 @@ class TableRowsTest {
         TableReader reader = new TableReader(new ByteArrayInputStream(bytes), options(name, LARGEST));
         assertThat(read(reader)).containsExactly("2 One, two", "3 \"Go,\" he said.", "4 He said \"go\".");
         assertThat(reader.notices().lines()).containsExactly(name + ":3: unescaped quotation marks were kept as text");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", "\t"})
+    void aRowWithTooManyValuesFailsAlone(String separator) throws IOException {
+        String table = "id,text\n1,one" + ",".repeat(500_000) + "last\r\n2,two\n";
+        assertThat(read(new ByteArrayInputStream(table.replace(",", separator).getBytes(UTF_8)), "t.csv", LARGEST))
+                .containsExactly("2 fails: more than 100000 columns (expected 2, as in the header)", "3 two");
+    }
+
+    @Test
+    void quotedSeparatorsAreNotColumns() throws IOException {
+        String text = "a,".repeat(300_000);
+        byte[] bytes = ("id,text\n1,\"" + text + "\"\"\"\n2,two").getBytes(UTF_8);
+        assertThat(read(new ByteArrayInputStream(bytes), "t.csv", LARGEST)).containsExactly("2 " + text + '"', "3 two");
+    }
+
+    @Test
+    void aWideHeaderIsReadUpToTheLimit() throws IOException {
+        String names = IntStream.range(1, RowParser.MAX_COLUMNS)
+                .mapToObj(i -> ",c" + i)
+                .collect(Collectors.joining());
+        byte[] widest = ("text" + names + "\none" + names).getBytes(UTF_8);
+        assertThat(read(new ByteArrayInputStream(widest), "t.csv", LARGEST)).containsExactly("2 one");
+        assertThatThrownBy(() -> read(new ByteArrayInputStream(("id,text" + names).getBytes(UTF_8)), "t.csv", LARGEST))
+                .hasMessageStartingWith("more than 100000 columns");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void runsOfBlankLinesKeepTheLineNumbers(String lineEnd) throws IOException {
+        String gap = lineEnd.repeat(1000);
+        for (String table : List.of(gap + "id,text" + gap + "1,one" + gap, gap + "id\ttext" + gap + "1\tone" + gap)) {
+            assertThat(read(pieces(table.getBytes(UTF_8), new SplittableRandom(1)), "t.csv", LARGEST))
+                    .containsExactly("2001 one");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"text\" \"label\"\n\"1\" \"a b\" \"c\"\n",
+                "\"text\" \"n\"\r\n\"a b\" 2\r\n",
+                "\"text\"\n\"1\" \"a\"\n"
+            })
+    void spacesAreNamedAsTheSeparator(String table) {
+        assertThatThrownBy(() -> read(new ByteArrayInputStream(table.getBytes(UTF_8)), "t.txt", LARGEST))
+                .hasMessageContaining("separated by spaces");
     }
 
     @Test
