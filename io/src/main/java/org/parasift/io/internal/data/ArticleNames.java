@@ -52,14 +52,15 @@ public final class ArticleNames {
         Key latest = new Key(hash(name), PageIdentity.NONE);
         Article article = articles.getOrDefault(latest, new Article("", page));
         Optional<String> conflict = article.page.conflictWith(page);
+        Key earlier = new Key(latest.name, page);
         String wrong = row.wrong();
-        if (conflict.isPresent() && isAdjacent && follows) {
+        if (conflict.isPresent() && isAdjacent && follows && !articles.containsKey(earlier)) {
             wrong = "paragraph " + number + " of article " + quote(name) + " has another " + quote(conflict.get())
                     + " than the one before (expected the same; name the article column with --article-column to join them)";
         } else if (conflict.isPresent() || (mustBeAdjacent && !isAdjacent && articles.containsKey(latest))) {
             articles.put(new Key(latest.name, article.page), article);
             Article next = new Article("#row" + row.number(), page);
-            article = mustBeAdjacent ? next : articles.getOrDefault(new Key(latest.name, page), next);
+            article = mustBeAdjacent ? next : articles.getOrDefault(earlier, next);
             splits.accept(conflict.map(column -> "differ in " + quote(column)).orElse("are not adjacent"));
         } else {
             article = new Article(article.suffix, article.page.with(page));

@@ -24,6 +24,7 @@ final class SharedNames {
 
     private final Map<String, Row> latest = new HashMap<>();
     private final Set<Place> places = new HashSet<>();
+    private final Set<Map.Entry<String, PageIdentity>> pages = new HashSet<>();
     private final boolean isArticleId;
     private final boolean isLabelled;
     private String last = "";
@@ -77,17 +78,18 @@ final class SharedNames {
             return;
         }
         rows++;
+        boolean isNewPage = pages.add(Map.entry(last, page));
         // Unrelated reviews share the title "Great", but seldom in a row.
         if (before == null || (isWords && !isAdjacent && !isArticleId)) {
             return;
         }
         shared++;
         Optional<String> differing = before.page.conflictWith(page);
-        if (differing.isPresent()) {
+        if (differing.isPresent() && isNewPage) {
             conflict = differing;
         } else {
             agreeing++;
-            adjacent += isAdjacent ? 1 : 0;
+            adjacent += isAdjacent && differing.isEmpty() ? 1 : 0;
         }
         if (example.isEmpty() && !isMissing) {
             example = value;
