@@ -89,8 +89,8 @@ class OverwriteTest {
 
     @Test
     void anOutputFolderDoesNotReplaceAnotherInput() throws IOException {
-        Files.writeString(root.resolve("a.html"), "<html><body><p>Another page</p></body></html>");
-        Run run = run("clean /a.html /in --out-dir /in");
+        Files.writeString(root.resolve("more.jsonl"), "{\"id\": \"a\", \"text\": \"Another article\"}\n");
+        Run run = run("clean /more.jsonl /in --out-dir /in --to text");
         assertThat(run.err()).contains("would overwrite the input");
         assertThat(run.code()).isEqualTo(1);
         assertThat(root.resolve("in/a.txt")).hasContent(STORY);

@@ -266,10 +266,12 @@ final class FileArticles extends DocumentReader {
 
     private void add(String id, String text, Origin origin) {
         boolean isBlank = ParagraphSplitter.trim(text).isEmpty();
-        if (isBlank && options.emptyRows() && mayBeBlank(id, origin)) {
+        if (isBlank && isListed && FolderFiles.isWord(name)) {
+            notices.skip("an empty Word file", "", InputFiles.shown(name));
+        } else if (isBlank && options.emptyRows() && mayBeBlank(id, origin)) {
             documents.add(new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin));
-        } else if (isBlank && isListed && (format == Format.DOCX || mayBeBlank(id, origin))) {
-            notices.skip(format == Format.DOCX ? "an empty Word file" : "a blank text", "", InputFiles.shown(name));
+        } else if (isBlank && isListed && mayBeBlank(id, origin)) {
+            notices.skip("a blank text", "", InputFiles.shown(name));
         } else {
             documents.add(InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
         }
@@ -277,12 +279,16 @@ final class FileArticles extends DocumentReader {
 
     /**
      * Returns whether a blank text hides nothing: it is one of a file's records, or a text file such as the result for an off-topic
-     * article. Markup may hold text that was not found, and standard input is empty if the command before it has failed.
+     * article. Markup may hold text that was not found, and an empty page or standard input is a
+     * sign that a download or command has failed.
      */
     private boolean mayBeBlank(String id, Origin origin) {
         return switch (format) {
             case XML -> !id.equals(id(0, 1));
-            case TEXT -> origin.rows().isEmpty() && !name.equals(InputFiles.STANDARD_INPUT);
+            case TEXT ->
+                origin.rows().isEmpty()
+                        && !name.equals(InputFiles.STANDARD_INPUT)
+                        && Format.of(name).orElse(Format.TEXT) == Format.TEXT;
             default -> false;
         };
     }
