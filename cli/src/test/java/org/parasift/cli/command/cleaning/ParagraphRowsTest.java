@@ -119,6 +119,15 @@ class ParagraphRowsTest {
         assertThat(joined.succeeded().out().lines().toList().get(4)).contains("\"id\": \"a2\", \"status\": \"ok\"");
     }
 
+    @Test
+    void onlyTheUrlOfTheRowOrItsMetadataTellsArticlesApart() {
+        for (String owner : List.of("metadata", "image")) {
+            String rows = ROWS.replaceAll("\"n\":([0-9.]+)", "\"tags\":[\"a\"], \"" + owner + "\":{\"url\":\"$1\"}");
+            assertThat(Run.in(root, rows, "clean", "-").succeeded().err().contains("differ in 'url'"))
+                    .isEqualTo(owner.equals("metadata"));
+        }
+    }
+
     private static String asUnnumberedUrls(String rows) {
         return rows.replace("\"article\"", "\"url\"").replaceAll("\"paragraph\":., ", "");
     }

@@ -4,8 +4,10 @@ import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -14,8 +16,9 @@ import java.util.regex.Pattern;
  * the file is named after its first row, as in {@code 7#row41}. Not thread-safe.
  */
 public final class ArticleNames {
-    /** Matches a blank, and what R, pandas, databases and spreadsheets write for a missing value. */
-    private static final Pattern MISSING = Pattern.compile("(?i)|na|<na>|#?n/a|nan|null|none|\\\\N|-");
+    /** A blank, and what R, pandas, databases and spreadsheets write for a missing value. */
+    private static final Set<String> MISSING =
+            Set.of("", "na", "<na>", "n/a", "#n/a", "nan", "null", "none", "\\n", "-");
 
     private static final Pattern SUFFIX = Pattern.compile("#row[0-9]+$");
 
@@ -88,7 +91,8 @@ public final class ArticleNames {
 
     /** Returns whether a value is blank, or stands for a missing one. */
     public static boolean isMissing(String value) {
-        return MISSING.matcher(value.strip()).matches();
+        String plain = value.strip();
+        return plain.length() <= "null".length() && MISSING.contains(plain.toLowerCase(Locale.ROOT));
     }
 
     /** Returns a 64-bit FNV-1a hash, because the 32 bits of a string collide in a large table. */

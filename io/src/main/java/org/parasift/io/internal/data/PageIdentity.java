@@ -1,12 +1,15 @@
 package org.parasift.io.internal.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The URLs and titles of a row, which tell articles apart whatever their names. A missing value agrees with any other.
@@ -16,13 +19,14 @@ import java.util.regex.Pattern;
 record PageIdentity(Map<String, Long> hashes) {
     static final PageIdentity NONE = new PageIdentity(Map.of());
 
-    private static final String OWNER =
-            "(?:meta)?(?:data)?(?:article|document|doc|story|news|post|page|source|canonical|web)?";
+    /** What a URL or title may belong to: {@code metadata.article_title} counts, but {@code image_url} does not. */
+    private static final Set<String> OWNERS = combine(
+            Set.of("", "meta", "metadata", "data"),
+            Set.of("", "article", "document", "doc", "story", "news", "post", "page", "source", "canonical", "web"));
 
-    private static final Pattern OBJECT = Pattern.compile(OWNER);
+    private static final Set<String> URLS = combine(OWNERS, Set.of("url", "link", "uri", "permalink"));
 
-    /** Matches {@code url} and {@code metadata.article_title}, but not {@code image_url}. */
-    private static final Pattern COLUMN = Pattern.compile(OWNER + "(?:(url|link|uri|permalink)|title|headline)");
+    private static final Set<String> TITLES = combine(OWNERS, Set.of("title", "headline"));
 
     /** Matches a place within a page, but not the route of a web application, which starts with {@code #/} or {@code #!}. */
     private static final Pattern FRAGMENT = Pattern.compile("#(?![/!]).*");
@@ -31,42 +35,57 @@ record PageIdentity(Map<String, Long> hashes) {
     static PageIdentity of(Optional<TableRow> row, Optional<JsonObject> json) {
         PageIdentity page = new PageIdentity(new TreeMap<>());
         json.or(() -> row.flatMap(TableRow::json))
-                .ifPresentOrElse(object -> page.addMembers(object.metadata()), () -> row.ifPresent(page::addCells));
+                .ifPresentOrElse(page::addMembers, () -> row.ifPresent(page::addCells));
         return page;
     }
 
     private void addCells(TableRow row) {
         List<String> columns = row.header().names();
         for (int i = 0; i < columns.size(); i++) {
-            add(columns.get(i), row.cell(i));
+            if (isUrlOrTitle(columns.get(i))) {
+                add(columns.get(i), row.cell(i));
+            }
         }
     }
 
-    private void addMembers(JsonNode object) {
-        object.properties().forEach(member -> {
-            if (member.getValue().isTextual()) {
-                add(member.getKey(), member.getValue().asText());
-            } else if (OBJECT.matcher(FieldNames.plain(member.getKey())).matches()) {
-                addMembers(member.getValue());
+    private void addMembers(JsonObject object) {
+        try (JsonParser parser = JsonSyntax.parser(object.line())) {
+            parser.nextToken();
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING && isUrlOrTitle(parser.currentName())) {
+                    add(parser.currentName(), parser.getText());
+                } else if (token == JsonToken.START_ARRAY
+                        || (token == JsonToken.START_OBJECT
+                                && !OWNERS.contains(FieldNames.plain(parser.currentName())))) {
+                    parser.skipChildren();
+                }
             }
-        });
+        } catch (IOException e) {
+            throw JsonSyntax.broken(e);
+        }
+    }
+
+    private static boolean isUrlOrTitle(String column) {
+        String plain = FieldNames.plain(column);
+        return URLS.contains(plain) || TITLES.contains(plain);
     }
 
     private void add(String column, String value) {
-        Matcher name = COLUMN.matcher(FieldNames.plain(column));
-        if (name.matches() && !ArticleNames.isMissing(value)) {
-            String page =
-                    name.group(1) == null ? value : FRAGMENT.matcher(value).replaceFirst("");
+        if (!ArticleNames.isMissing(value)) {
+            boolean hasFragment = value.indexOf('#') >= 0 && URLS.contains(FieldNames.plain(column));
+            String page = hasFragment ? FRAGMENT.matcher(value).replaceFirst("") : value;
             hashes.putIfAbsent(column, ArticleNames.hash(page.strip()));
         }
     }
 
     /** Returns a column in which both rows have a value, but not the same. */
     Optional<String> conflictWith(PageIdentity other) {
-        return hashes.entrySet().stream()
-                .filter(own -> !own.getValue().equals(other.hashes.getOrDefault(own.getKey(), own.getValue())))
-                .map(Map.Entry::getKey)
-                .findFirst();
+        for (Map.Entry<String, Long> own : hashes.entrySet()) {
+            if (!own.getValue().equals(other.hashes.getOrDefault(own.getKey(), own.getValue()))) {
+                return Optional.of(own.getKey());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the values of two rows that agree. */
@@ -74,5 +93,11 @@ record PageIdentity(Map<String, Long> hashes) {
         Map<String, Long> both = new TreeMap<>(hashes);
         both.putAll(other.hashes);
         return new PageIdentity(both);
+    }
+
+    private static Set<String> combine(Set<String> prefixes, Set<String> names) {
+        return prefixes.stream()
+                .flatMap(prefix -> names.stream().map(prefix::concat))
+                .collect(Collectors.toUnmodifiableSet());
     }
 }
