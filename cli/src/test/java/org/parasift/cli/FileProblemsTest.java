@@ -248,7 +248,7 @@ class FileProblemsTest {
             {"id":"b","text":"The talks ended."}
             """);
         Path out = folder.resolve("d");
-        Run run = Run.linear(root, "", "clean", twice, "--out-dir", out);
+        Run run = Run.linear(root, "", "clean", twice, "--to=text", "--out-dir", out);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("a.txt: two records have this name", "3 records read, 1 failed");
         assertThat(out.resolve("a.txt")).hasContent("The talks go on.");
@@ -277,7 +277,7 @@ class FileProblemsTest {
         Path in = Files.writeString(folder.resolve("long.jsonl"), records);
         Path out = folder.resolve("long");
         assertThat(Run.linear(root, "", "clean", in, "--out-dir", out).code()).isZero();
-        assertThat(out).isDirectoryContaining(file -> file.toString().endsWith(".txt"));
-        assertThat(out.toFile().list((parent, name) -> name.endsWith(".txt"))).hasSize(2);
+        assertThat(out).isDirectoryContaining(file -> file.toString().endsWith(".json"));
+        assertThat(out.toFile().list((parent, name) -> name.endsWith(".json"))).hasSize(2);
     }
 }

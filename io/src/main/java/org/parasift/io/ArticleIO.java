@@ -3,6 +3,7 @@ package org.parasift.io;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.WebPage;
@@ -18,6 +19,8 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.OutputTarget;
+import org.parasift.io.internal.write.OutputTarget.Scope;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
 import org.parasift.io.internal.write.TitledPredictions;
@@ -106,7 +109,7 @@ public final class ArticleIO {
     }
 
     /**
-     * Cleans all records and writes them as {@code parasift clean} does. HTML is written as Markdown if it was read
+     * Cleans all records and writes them as {@code parasift clean --to} does. HTML is written as Markdown if it was read
      * {@linkplain ReadOptions#withMarkdown for that}.
      *
      * @param documents the records, which are consumed but not closed
@@ -138,25 +141,32 @@ public final class ArticleIO {
             Appendable out,
             Consumer<Document.Failed> onFailure)
             throws IOException {
-        CleanedRecords records = new CleanedRecords(format, false);
+        InputDocuments input = documents.input();
+        Scope scope = input.isOneFile() ? Scope.ONE_FILE : Scope.SEVERAL_FILES;
+        OutputTarget target = new OutputTarget(format, OutputTarget.Choice.OPTION, scope);
+        CleanedRecords records =
+                new CleanedRecords(new CleanedRecords.Options(target, false, false, false, false), false);
         JoinedTexts joined = new JoinedTexts(true, false);
-        JsonArray array = new JsonArray(format == OutputFormat.JSON, false);
         while (documents.hasNext()) {
             InputDocument document = documents.nextWithSource();
-            if (format == OutputFormat.TEXT) {
-                joined.expect(document);
-            }
-            if (document instanceof InputDocument.Text text) {
-                out.append(array.next(
-                        joined.next(records.of(text, text.clean(cleaner), "").text())));
-            } else if (document instanceof InputDocument.Failed failure) {
-                onFailure.accept(new Document.Failed(failure.id(), failure.reason()));
-                out.append(array.next(records.of(failure).text()));
-            }
+            joined.expect(document);
+            String output = switch (document) {
+                case InputDocument.Text text ->
+                    records.prepare(text, text.clean(cleaner), "", Optional.empty())
+                            .get()
+                            .text();
+                case InputDocument.Failed failure -> {
+                    onFailure.accept(new Document.Failed(failure.id(), failure.reason()));
+                    yield records.of(failure).text();
+                }
+            };
+            out.append(
+                    format == OutputFormat.TEXT && document instanceof InputDocument.Text
+                            ? joined.next(output)
+                            : output);
         }
-        out.append(records.end(documents.input().header(), documents.input().blank())
-                        .text())
-                .append(array.end());
+        out.append(records.end(input.header(), input.blank()).text());
+        records.correct(input.notices());
     }
 
     /**

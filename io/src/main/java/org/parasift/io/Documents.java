@@ -38,8 +38,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     InputDocument nextWithSource() {
         InputDocument next = input.next();
         return next instanceof InputDocument.Failed failed
-                ? new InputDocument.Failed(
-                        failed.id(), JavaAdvice.afterPlace(failed.reason()), failed.source(), failed.rows())
+                ? new InputDocument.Failed(failed.id(), JavaAdvice.afterPlace(failed.reason()), failed.origin())
                 : next;
     }
 

@@ -56,11 +56,11 @@ record RecordText(InputDocument.Text source) implements Document.Text {
     @Override
     public Map<String, String> fields() {
         Map<String, String> fields = new LinkedHashMap<>();
-        Optional<TableRow> row = source.origin().rows().stream().findFirst();
-        Optional<JsonObject> json = source.origin().json().or(() -> row.flatMap(TableRow::json));
+        Optional<TableRow> row = source.origin().row();
+        Optional<JsonObject> json = source.origin().json();
         if (json.isPresent()) {
             for (Map.Entry<String, JsonNode> member :
-                    JsonSyntax.exactTree(json.get().line()).properties()) {
+                    JsonSyntax.exactTree(json.get().withKey(json.get().line())).properties()) {
                 JsonNode value = member.getValue();
                 if (!value.isNull()) {
                     fields.put(member.getKey(), value.isValueNode() ? value.asText() : value.toString());

@@ -118,11 +118,11 @@ public final class TemplateFile {
             TemplateKeys keys = new TemplateKeys();
             Notices doubts = new Notices();
             for (DataRecord record = table.next(); record != null; record = table.next()) {
-                if (!record.wrong().isEmpty() || table.row().isEmpty()) {
+                if (!record.wrong().isEmpty() || record.row().isEmpty()) {
                     String problem = record.wrong().isEmpty() ? "not a table row" : record.wrong();
                     throw new MalformedDataException(record.line(), problem);
                 }
-                TemplateRow row = new TemplateRow(table.row().get(), record.line());
+                TemplateRow row = new TemplateRow(record.row().get(), record.line());
                 Template template = row.parse(keys);
                 templates.add(template);
                 for (String doubt : row.doubts(template)) {

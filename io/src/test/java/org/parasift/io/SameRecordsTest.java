@@ -29,6 +29,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.OutputTarget;
 
 /** The same records give the same results as CSV, JSONL, xlsx and Parquet. */
 class SameRecordsTest {
@@ -177,8 +178,9 @@ class SameRecordsTest {
                 assertThat(text.article().paragraphs()).as(file.getKey()).hasSize(2);
                 assertThat(text.title()).as(file.getKey()).isEqualTo("Talks resume");
                 assertThat(text.site()).as(file.getKey()).isEqualTo("example.org");
-                CleanedRecords output = new CleanedRecords(OutputFormat.JSONL, false);
-                assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "")
+                CleanedRecords output = writer(OutputFormat.JSONL);
+                assertThat(output.prepare(text, text.clean(ArticleCleaner.builtIn()), "", Optional.empty())
+                                .get()
                                 .text())
                         .as(file.getKey())
                         .containsIgnoringWhitespaces("\"title\": \"Talks resume\", \"site\": \"example.org\"");
@@ -194,9 +196,11 @@ class SameRecordsTest {
                 """.getBytes(StandardCharsets.UTF_8);
         try (InputDocuments documents = open(Map.entry("in.jsonl", lines), ReadSettings.DEFAULT)) {
             InputDocument.Text text = (InputDocument.Text) documents.next();
-            CleanedRecords output = new CleanedRecords(OutputFormat.CSV, false);
+            CleanedRecords output = writer(OutputFormat.CSV);
             output.expect(text);
-            assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "").text())
+            assertThat(output.prepare(text, text.clean(ArticleCleaner.builtIn()), "", Optional.empty())
+                            .get()
+                            .text())
                     .startsWith("article,paragraph,text,note\n")
                     .endsWith(",x\n");
         }
@@ -326,5 +330,10 @@ class SameRecordsTest {
 
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    private static CleanedRecords writer(OutputFormat format) {
+        OutputTarget target = new OutputTarget(format, OutputTarget.Choice.OPTION, OutputTarget.Scope.SEVERAL_FILES);
+        return new CleanedRecords(new CleanedRecords.Options(target, false, false, false, false), false);
     }
 }

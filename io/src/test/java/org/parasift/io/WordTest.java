@@ -271,8 +271,8 @@ class WordTest {
         if (!(document instanceof InputDocument.Text text)) {
             return ((InputDocument.Failed) document).reason();
         }
-        return text.origin().rows().isEmpty()
+        return text.origin().row().isEmpty()
                 ? text.article().text()
-                : String.join("|", text.origin().rows().get(0).cells());
+                : String.join("|", text.origin().row().orElseThrow().cells());
     }
 }

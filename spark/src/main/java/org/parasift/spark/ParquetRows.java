@@ -249,8 +249,8 @@ final class ParquetRows implements Serializable {
             return new InputDocument.Failed(name, where + ": " + wrong);
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        Origin origin = new Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
-                .withRows(List.of(members(row, column, nested.path())), List.of());
+        Origin origin =
+                new Origin(file, folder, Format.PARQUET, false, "").withRecord(members(row, column, nested.path()));
         String text = texts.of(value, line);
         if (ParagraphSplitter.trim(text).isEmpty()) {
             return new InputDocument.Text(name, ParagraphSplitter.split(name, text), origin);

@@ -1,7 +1,5 @@
 package org.parasift.spark;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.apache.spark.api.java.JavaRDD;
@@ -14,7 +12,6 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.input.InputDocuments;
@@ -63,24 +60,16 @@ final class RecordRows {
                 });
     }
 
-    /** Returns a record's JSON object, or null. For a failed record, it is recovered from the bytes if possible. */
+    /** Returns a record's fields as a JSON object, or null if it has none. */
     private static @Nullable String members(InputDocument document) {
-        if (document instanceof InputDocument.Text text) {
-            Origin origin = text.origin();
-            if (!origin.paragraphs().isEmpty()) {
-                return JsonRecords.ofParagraphs(origin.rows());
-            }
-            return origin.rows().size() == 1
-                    ? JsonRecords.of(origin.rows().get(0))
-                    : origin.json().map(RecordRows::strict).orElse(null);
+        Origin origin = document.origin();
+        if (!origin.paragraphs().isEmpty()) {
+            return JsonRecords.ofParagraphs(origin.records());
         }
-        List<TableRow> rows = ((InputDocument.Failed) document).rows();
-        if (!rows.isEmpty()) {
-            return rows.get(0).position() < 0 ? JsonRecords.of(rows.get(0)) : JsonRecords.ofParagraphs(rows);
-        }
-        String source = ((InputDocument.Failed) document).source();
-        String line = new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8).strip();
-        return line.startsWith("{") ? line : null;
+        return origin.row()
+                .map(JsonRecords::of)
+                .or(() -> origin.json().map(json -> json.withKey(strict(json))))
+                .orElse(null);
     }
 
     /** Removes trailing commas, which Parasift's parser accepts and Spark's does not. */

@@ -114,7 +114,7 @@ public final class OutputFolder implements AutoCloseable {
     private static boolean hasSuffixInPlainId(Origin origin) {
         return switch (origin.format()) {
             case DOCX -> true;
-            case HTML, MHTML -> !origin.rows().isEmpty();
+            case HTML, MHTML -> !origin.records().isEmpty();
             default -> false;
         };
     }

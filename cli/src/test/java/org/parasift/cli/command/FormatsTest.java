@@ -55,7 +55,7 @@ class FormatsTest {
         assertThat(lines).hasSize(3);
         assertThat(lines[0])
                 .startsWith("{ \"id\":\"a\\u0031\", \"n\": 1.50E+2, \"text\" : \"")
-                .contains("\", \"z\":[1, {\"text\":\"inner\"}], \"big\":12345678901234567890 , \"parasift\": ");
+                .contains("\", \"z\":[1, {\"text\":\"inner\"}], \"big\":12345678901234567890, \"parasift\": ");
         JsonNode first = JSON.readTree(lines[0]);
         assertThat(first.path("text").asText()).isEqualTo(PROSE + "\n");
         assertThat(first.path("parasift").path("id").asText()).isEqualTo("a1");

@@ -27,7 +27,7 @@ class HeaderlessTablesTest {
     @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
         a.csv => 2,"Talks/Advert",x/1,Advert,/ => 2,"Talks/",x/1,,/
         a.csv => \uFEFF2;Advert~/1;Talks, é~/  => \uFEFF2;~/1;Talks, é~/
-        a.tsv => a→"Talks/b→Advert//           => a→"\""Talks"/b→/
+        a.tsv => a→"Talks/b→Advert//           => a→"Talks/b→//
         """)
     void aTableStaysWithoutHeaderAndIsRestored(String name, String table, String cleaned) throws IOException {
         Path file = Files.writeString(root.resolve(name), lines(table));

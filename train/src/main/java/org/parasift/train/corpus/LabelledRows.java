@@ -32,6 +32,7 @@ import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
@@ -177,13 +178,13 @@ final class LabelledRows {
                 leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
             } else if (inArticles) {
                 articles.add(record);
-                if (reader.row().filter(LabelledRows::isAccepted).isPresent()) {
+                if (record.row().filter(LabelledRows::isAccepted).isPresent()) {
                     accepted.add(record.number());
                 }
-                metadata.computeIfAbsent(
-                        record.text(Field.ARTICLE), id -> described.of(id, reader.row(), Optional.empty()));
+                Optional<SourceRecord> source = record.source();
+                metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> described.of(id, source));
             } else {
-                Example.Metadata own = described.of(record.text(Field.ID), reader.row(), record.json());
+                Example.Metadata own = described.of(record.text(Field.ID), record.source());
                 DataRecord text = record;
                 if (waiting.isEmpty() && !cell.equals(Regions.NA)) {
                     addText(text, own, lists);

@@ -8,6 +8,7 @@ import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.Title;
 import org.parasift.io.internal.document.InputDocument;
@@ -35,18 +36,18 @@ final class RowMetadata {
         this.file = file;
     }
 
-    /** Returns the metadata of a record, given as a row, an object or both. Its id may be a URL. */
-    Example.Metadata of(String id, Optional<TableRow> row, Optional<JsonObject> json) {
-        Optional<JsonNode> object = json.map(JsonObject::metadata);
-        examine(names(row, object));
-        boolean isNested = object.isPresent() && (row.isPresent() || !NestedFields.isFlat(object.get()));
+    /** Returns the metadata of a record. Its id may be a URL. */
+    Example.Metadata of(String id, Optional<SourceRecord> source) {
+        Origin empty = new Origin(file, "", Format.CSV, false, "");
+        Origin origin = source.map(empty::withRecord).orElse(empty);
+        Optional<JsonNode> object = origin.json().map(JsonObject::metadata);
+        examine(names(origin.row(), object));
+        boolean isNested = object.isPresent() && !NestedFields.isFlat(object.get());
         boolean withTitle = isNested || mayHaveTitle;
         boolean withSite = isNested || mayHaveSite || (!id.isEmpty() && Site.isUrl(id));
         if (!withTitle && !withSite) {
             return Example.Metadata.NONE;
         }
-        Origin origin = new Origin(file, "", Format.CSV, false, "", json)
-                .withRows(row.map(List::of).orElse(List.of()), List.of());
         InputDocument.Text document = new InputDocument.Text(id, NO_TEXT, origin);
         return new Example.Metadata(
                 withTitle ? document.title() : "",
@@ -54,13 +55,9 @@ final class RowMetadata {
     }
 
     private static List<String> names(Optional<TableRow> row, Optional<JsonNode> json) {
-        List<String> columns = row.isPresent() ? row.get().header().names() : List.of();
-        if (json.isEmpty()) {
-            return columns;
-        }
-        List<String> names = new ArrayList<>(columns);
-        json.get().fieldNames().forEachRemaining(names::add);
-        return names;
+        List<String> members = new ArrayList<>();
+        json.ifPresent(object -> object.fieldNames().forEachRemaining(members::add));
+        return row.isPresent() ? row.get().header().names() : members;
     }
 
     private void examine(List<String> fields) {

@@ -38,6 +38,8 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.template.TemplateOverrides;
 import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.OutputTarget;
+import org.parasift.io.internal.write.OutputTarget.Scope;
 import org.parasift.train.internal.report.CleaningReport;
 import org.parasift.train.internal.report.CleaningSummary;
 import picocli.CommandLine.Command;
@@ -86,6 +88,7 @@ public final class CleanCommand extends ArticleCommand {
             paramLabel = "FOLDER",
             description =
                     "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
+                            + " Rows and JSON Lines become JSON, and other JSON files stay whole."
                             + " If FOLDER is the input, its files are cleaned in place. With --resume, files whose input is unchanged are skipped.")
     private @Nullable Path folder;
 
@@ -170,6 +173,9 @@ public final class CleanCommand extends ArticleCommand {
     @SuppressWarnings("NullAway.Init") // set by run
     private RecoveryFiles recovery;
 
+    @SuppressWarnings("NullAway.Init") // set by checkFiles
+    private OutputTarget target;
+
     private boolean isLogComplete;
 
     /** Describes the layout and speed of the finished run; null if it needs no summary. */
@@ -187,6 +193,8 @@ public final class CleanCommand extends ArticleCommand {
         } else if (folder == null) {
             to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
         }
+        target = new OutputTarget(to, output.choice(named), folder == null ? input.scope() : Scope.ONE_RECORD);
+        input.readFor(target);
         check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(rejectsName), "--rejects requires a file or folder");
         rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
@@ -213,7 +221,7 @@ public final class CleanCommand extends ArticleCommand {
         if (file == null || input.names().size() > 1 || !InPlaceCleaning.isInput(file, first)) {
             return null;
         }
-        Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
+        Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), target);
         check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
         return file;
     }
@@ -328,7 +336,7 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private String describe(String settings, String otherOutputs) {
-        return "clean " + to + " " + settings + (least == null ? "" : " keep " + least)
+        return "clean " + target.name() + " " + settings + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
     }
@@ -417,7 +425,7 @@ public final class CleanCommand extends ArticleCommand {
             String command)
             throws IOException {
         try (StagedFiles staged = into.begin(command)) {
-            scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
+            scanColumns(readings, null);
             DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
             exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
             into.prepare();
@@ -432,7 +440,8 @@ public final class CleanCommand extends ArticleCommand {
             inPlace = newLog(replacedFile);
         } else if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
             inPlace = InPlaceLog.latest(folder, removed);
-        } else if (folder != null && InPlaceCleaning.replacesInput(folder, input.names(), input.readOptions(), to)) {
+        } else if (folder != null
+                && InPlaceCleaning.replacesInput(folder, input.names(), input.readOptions(), target)) {
             inPlace = newLog(folder);
         }
         RecoveryFiles files = new RecoveryFiles(console, removed, inPlace, rejects, output.toFile() ? 1 : 0);
@@ -496,7 +505,7 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private CleanedRecords.Options recordOptions() {
-        return new CleanedRecords.Options(to, recovery.hasLog(), results, csvSafe, skipOffTopic);
+        return new CleanedRecords.Options(target, recovery.hasLog(), results, csvSafe, skipOffTopic);
     }
 
     private RecordCleaner recordCleaner() {
@@ -514,10 +523,13 @@ public final class CleanCommand extends ArticleCommand {
                 duplicates);
     }
 
-    private void scanColumns(InputReadings readings, CleanedRecords records) throws IOException {
-        if (records.isSequential() || (rejects != null && rejects.mayBeTable())) {
+    /** Announces the columns of the output and of the rejects. For a folder, {@code records} is null. */
+    private void scanColumns(InputReadings readings, @Nullable CleanedRecords records) throws IOException {
+        if ((records != null && records.isTable()) || (rejects != null && rejects.mayBeTable())) {
             ColumnScan.run(readings, input, document -> {
-                records.expect(document);
+                if (records != null) {
+                    records.expect(document);
+                }
                 if (rejects != null && document instanceof InputDocument.Text text) {
                     rejects.expect(text);
                 }

@@ -16,14 +16,17 @@ import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.RecordChecksum;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.JsonReader;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.Restorer;
 
-/** Writes each cleaned record to its own file, for {@code --out-dir}. */
+/** Writes each cleaned record to its own file, for {@code --out-dir}. The records of a {@link WholeJsonFile} share one. */
 final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private static final String OTHER_RESULT = "a link to a file for which an earlier record has another result";
 
@@ -34,11 +37,13 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private final EarlierResults earlier;
     private final @Nullable LogOutput spans;
     private final DocumentRun run;
+    private final WholeJsonFile whole;
 
     /** The input files in the folder that could not be cleaned in place. */
     private final Notices unreplaced = new Notices();
 
     private String lastUnreplaced = "";
+    private boolean hasSplitWrapper;
 
     /** The number of skipped articles that already had a file. */
     private long stale;
@@ -53,10 +58,11 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         this.cleaning = cleaning;
         this.options = options;
         this.target = target;
-        this.names = new FolderNames(target, cleaning.input().readOptions(), options.format());
+        this.names = new FolderNames(target, cleaning.input().readOptions(), options.target());
         this.earlier = new EarlierResults(target.files());
         this.spans = spans;
         this.run = run;
+        this.whole = new WholeJsonFile(options, cleaning);
     }
 
     /** Cleans and writes the records, and returns the exit code. */
@@ -72,12 +78,16 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     private CleanedRecord clean(InputDocument document) {
         RecordFile name = names.of(document);
+        if (whole.takes(document)) {
+            return whole.clean(document, name.path());
+        }
+        CleanedRecords.Options own = options.of(options.target().inFolder(document.origin()));
         try {
             return document instanceof InputDocument.Text
                             && target.isFinished(name, () -> checksum(document))
                             && !mayBeEarlierResult(name)
                     ? CleanedRecord.SKIPPED
-                    : cleaning.clean(new CleanedRecords(options), document, name.path());
+                    : cleaning.clean(new CleanedRecords(own, false), document, name.path());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,18 +105,54 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     @Override
     public void write(InputDocument document, CleanedRecord cleaned) throws IOException {
+        if (whole.endsBefore(document)) {
+            writeWholeFile();
+        }
+        if (whole.takes(document)) {
+            whole.add(document, cleaned, names.of(document).path());
+            cleaning.tally().add(document, cleaned);
+            if (whole.isComplete()) {
+                writeWholeFile();
+            }
+            return;
+        }
         Entry entry = cleaned.entry().get();
         cleaning.tally().add(document, cleaned);
-        String log = document instanceof InputDocument.Text text ? write(text, cleaned.result(), entry) : entry.log();
-        if (spans != null) {
-            spans.write(log);
+        CleanedArticle result = cleaned.result();
+        boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
+        log(document instanceof InputDocument.Text text ? write(text, entry, result == null, omitted) : entry.log());
+    }
+
+    @Override
+    public void end(InputDocuments documents) throws IOException {
+        writeWholeFile();
+        if (!hasSplitWrapper) {
+            documents.notices().retract(JsonReader.WRAPPER_FIELDS);
         }
     }
 
-    /** Writes an article, unless an interrupted run has finished it and the result is null. Returns its log line. */
-    private String write(InputDocument.Text text, @Nullable CleanedArticle result, Entry entry) throws IOException {
+    private void writeWholeFile() throws IOException {
+        switch (whole.finish()) {
+            case WholeJsonFile.Cleaned(InputDocument.Text first, Entry entry) -> log(write(first, entry, false, false));
+            case WholeJsonFile.Unreadable(String lines) -> log(lines);
+            case WholeJsonFile.TooLarge(String file) ->
+                run.fail(
+                        file
+                                + ": too large to be written whole with --out-dir (use -o FILE, or --to jsonl for a file per record)");
+        }
+    }
+
+    private void log(String lines) throws IOException {
+        if (spans != null) {
+            spans.write(lines);
+        }
+    }
+
+    /** Writes a file that is named after an article, unless an interrupted run has finished it. Returns its log lines. */
+    private String write(InputDocument.Text text, Entry entry, boolean isFinished, boolean omitted) throws IOException {
+        hasSplitWrapper |= !whole.takes(text)
+                && text.origin().json().filter(FolderSink::followsWrapper).isPresent();
         RecordFile name = names.of(text);
-        boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
         Optional<String> conflict = conflict(name);
         if (conflict.isPresent() && !omitted) {
             if (mayBeEarlierResult(name) && earlier.recognize(text, name, entry.text())) {
@@ -123,7 +169,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         if (conflict.isEmpty() && !target.files().take(name.path())) {
             return fail(name, "two records have this name (expected ids that differ)");
         }
-        if (result == null) {
+        if (isFinished) {
             target.keep(name);
             return "";
         }
@@ -142,6 +188,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
             noteUnreplaced(name, text.origin().file());
         }
         return entry.log();
+    }
+
+    private static boolean followsWrapper(JsonObject json) {
+        return json.excerpt().before().indexOf('{') >= 0;
     }
 
     /** Stages an article's own file. That of an omitted article is staged unchanged, so that an edit is noticed. */
@@ -184,8 +234,22 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     @Override
     public void skip(InputDocument document) throws IOException {
+        Optional<InputDocument.Text> cutOff = whole.endsBefore(document) ? whole.forget() : Optional.empty();
+        if (cutOff.isPresent()) {
+            keep(cutOff.get());
+        }
+        if (!whole.takes(document)) {
+            keep(document);
+        } else if (whole.skip(document)) {
+            keep(whole.forget().map(InputDocument.class::cast).orElse(document));
+        }
+        cleaning.tally().add(document, CleanedRecord.SKIPPED);
+    }
+
+    /** Keeps the file that an interrupted run has written for a record. */
+    private void keep(InputDocument document) throws IOException {
         RecordFile name = names.of(document);
-        if (document instanceof InputDocument.Text text && mayBeEarlierResult(name)) {
+        if (document instanceof InputDocument.Text text && mayBeEarlierResult(name) && !whole.takes(text)) {
             Optional<CleanedRecord> cleaned = DocumentRun.repeat(text, this::clean);
             if (cleaned.isPresent()) {
                 earlier.recognize(text, name, cleaned.get().entry().get().text());
@@ -199,6 +263,5 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                     "not cleaned in place by the interrupted run (clean such files again)",
                     target.path().resolve(name.path()).toString());
         }
-        cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }
 }

@@ -29,7 +29,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.RowInContext;
-import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -133,17 +133,19 @@ public final class PredictCommand extends BaseCommand {
             input.readContext();
         }
         to = named.isPresent() ? named.get() : DefaultFormat.ofPredict(input.ownFormats(console));
+        OutputTarget target = new OutputTarget(to.format(), output.choice(named), input.scope());
+        input.readFor(target);
         PredictedRows.Options options = new PredictedRows.Options(
                 to, predictor.labels(), predictor.isMultiLabel(), separator, allProbabilities, csvSafe);
         Supplier<String> settings = () -> String.join(
                 " ",
-                "predict " + to,
+                "predict " + target.name(),
                 input.text(),
                 predictor.fingerprint(),
                 separator,
                 allProbabilities + " " + csvSafe);
-        output.write(
-                console, List.of(), resume, settings, files -> predict(predictor, new PredictedRows(options), files));
+        PredictedRows rows = new PredictedRows(options, target);
+        output.write(console, List.of(), resume, settings, files -> predict(predictor, rows, files));
     }
 
     private void predict(TextPredictor predictor, PredictedRows rows, @Nullable OutputFiles files) throws IOException {
@@ -159,7 +161,6 @@ public final class PredictCommand extends BaseCommand {
                     .run(out, files);
             return;
         }
-        JsonArray array = new JsonArray(to == PredictedRows.Form.JSON, files != null && files.isContinued(0));
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
         if (predictor.recipe().encoder().isPresent()) {
             run.expectSlowRecords();
@@ -170,12 +171,12 @@ public final class PredictCommand extends BaseCommand {
                 if (document instanceof InputDocument.Text text) {
                     note(text);
                 }
-                out.write(array.next(record.get()));
+                out.write(record.get());
             }
 
             @Override
             public void skip(InputDocument document) throws IOException {
-                rows.skip(document);
+                rows.skip(ownRow(document), () -> result((InputDocument.Text) document, predictor));
                 if (files != null) {
                     files.requireHeader(0, rows.headerLine());
                 }
@@ -188,7 +189,8 @@ public final class PredictCommand extends BaseCommand {
                         .flatMap(rows::staleColumn)
                         .ifPresent(column -> console.complain("columns such as " + MalformedDataException.quote(column)
                                 + " are from an earlier run and unchanged"));
-                out.write(rows.end(documents.header()) + array.end());
+                out.write(rows.end(documents.header(), documents.blank()));
+                rows.correct(documents.notices());
             }
         });
         out.flush();
@@ -248,18 +250,21 @@ public final class PredictCommand extends BaseCommand {
         }
     }
 
-    /** Predicts on a worker thread. A table row is formatted later, in input order. */
+    /** Predicts on a worker thread. */
     private Supplier<String> record(InputDocument document, TextPredictor predictor, PredictedRows rows) {
-        if (!(document instanceof InputDocument.Text text)) {
-            return () -> rows.of(RowInContext.ownRow((InputDocument.Failed) document));
-        }
-        PredictedRows.Result result = result(text, predictor);
-        InputDocument.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
-        if (rows.isTable()) {
-            return () -> rows.of(row, result);
-        }
-        String line = rows.of(row, result);
-        return () -> line;
+        return switch (ownRow(document)) {
+            case InputDocument.Failed failure -> rows.prepare(failure);
+            case InputDocument.Text row -> rows.prepare(row, result((InputDocument.Text) document, predictor));
+        };
+    }
+
+    /** Returns a record without the article that is its context. */
+    private static InputDocument ownRow(InputDocument document) {
+        return switch (document) {
+            case InputDocument.Failed failure -> RowInContext.ownRow(failure);
+            case InputDocument.Text text ->
+                RowInContext.of(text).map(RowInContext::row).orElse(text);
+        };
     }
 
     private PredictedRows.Result result(InputDocument.Text text, TextPredictor predictor) {

@@ -90,12 +90,9 @@ record RecordCleaner(
         DuplicateMarks marks = duplicates;
         if (marks != null && !records.omits(result)) {
             Optional<MinHash> signature = MinHash.of(result.text());
-            return () -> records.of(text, result, file, marks.add(text.id(), signature));
+            return () -> records.prepare(text, result, file, marks.add(text.id(), signature))
+                    .get();
         }
-        if (records.isSequential(text)) {
-            return () -> records.of(text, result, file);
-        }
-        Entry entry = records.of(text, result, file);
-        return () -> entry;
+        return records.prepare(text, result, file, Optional.empty());
     }
 }

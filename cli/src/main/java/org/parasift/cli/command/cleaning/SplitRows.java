@@ -25,8 +25,7 @@ final class SplitRows {
     /** Rows that are already the paragraphs of an article are joined, not split. */
     private static boolean isRow(InputDocument.Text text) {
         Origin origin = text.origin();
-        return origin.paragraphs().isEmpty()
-                && (origin.json().isPresent() || !origin.rows().isEmpty());
+        return origin.paragraphs().isEmpty() && !origin.records().isEmpty();
     }
 
     /** Warns that there are more predictions than rows, unless the model is one for paragraphs, with the label spam. */

@@ -12,7 +12,6 @@ import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
-import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.RemovedRecord;
 
 /** Writes all cleaned records to one file or to standard output. */
@@ -24,7 +23,6 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     private final RecordOutput out;
     private final @Nullable LogOutput spans;
     private final JoinedTexts joined;
-    private final JsonArray array;
 
     /**
      * Creates a sink.
@@ -47,7 +45,6 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
         out = files == null ? standardOutput : files.out(0);
         joined =
                 files == null ? new JoinedTexts(true, false) : new JoinedTexts(files.records() == 0, files.lineOpen(0));
-        array = new JsonArray(format == OutputFormat.JSON, files != null && files.isContinued(0));
     }
 
     /** Cleans and writes the records of a run, and returns the exit code. */
@@ -89,11 +86,11 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     @Override
     public void end(InputDocuments documents) throws IOException {
         emit(records.end(documents.header(), documents.blank()));
-        out.write(array.end());
+        records.correct(documents.notices());
     }
 
     private void emit(Entry entry) throws IOException {
-        out.write(array.next(entry.text()));
+        out.write(entry.text());
         if (spans != null) {
             spans.write(entry.log());
         }

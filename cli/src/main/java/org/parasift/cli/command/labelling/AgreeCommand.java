@@ -147,8 +147,8 @@ public final class AgreeCommand extends BaseCommand {
                 InputDocuments.open(files, columns.readOptions(), InputStream.nullInputStream())) {
             while (documents.hasNext()) {
                 if (documents.next() instanceof InputDocument.Text text) {
-                    text.origin().rows().stream()
-                            .flatMap(row -> row.written().stream())
+                    text.origin().records().stream()
+                            .flatMap(record -> record.asRow().written().stream())
                             .filter(FormulaEscape::isFormula)
                             .forEach(cells::add);
                 }

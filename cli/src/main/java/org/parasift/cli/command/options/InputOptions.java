@@ -2,6 +2,8 @@ package org.parasift.cli.command.options;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LineBatches;
+import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -57,6 +60,9 @@ public final class InputOptions extends ArticleOptions {
 
     /** Whether rows that may or may not be paragraphs are read as separate texts, because the command needs no context. */
     public boolean ambiguousRows;
+
+    private boolean filesApart;
+    private boolean waitsForPipes;
 
     private boolean onePerRecord;
     private boolean inContext;
@@ -158,6 +164,19 @@ public final class InputOptions extends ArticleOptions {
         return inputs.isEmpty() ? List.of(names) : inputs;
     }
 
+    /** Prepares for an output. A JSON document is valid only at the end, and must know whether the input is one too. */
+    public void readFor(OutputTarget target) {
+        filesApart = target.scope() == OutputTarget.Scope.ONE_RECORD;
+        waitsForPipes = target.format() == OutputFormat.JSON && target.choice() != OutputTarget.Choice.DEFAULT;
+    }
+
+    /** Returns what one output for all these inputs holds. */
+    public OutputTarget.Scope scope() {
+        return names().size() == 1 && !Files.isDirectory(Path.of(names().getFirst()))
+                ? OutputTarget.Scope.ONE_FILE
+                : OutputTarget.Scope.SEVERAL_FILES;
+    }
+
     /** Describes the inputs and options, which must match to resume a run. */
     public String text() {
         return names() + " " + readOptions();
@@ -174,6 +193,8 @@ public final class InputOptions extends ArticleOptions {
                         ? InputFiles.open(name, standardInput)
                         : preview.pipe(name).get();
         return InputDocuments.list(names(), readOptions(), files)
+                .keepingFilesApart(filesApart)
+                .waitingForPipes(waitsForPipes)
                 .selectingColumns(columns == null ? ColumnSelector.UNCHECKED : columns);
     }
 

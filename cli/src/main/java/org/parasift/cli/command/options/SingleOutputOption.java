@@ -15,6 +15,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.write.OutputTarget;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -65,6 +66,14 @@ public final class SingleOutputOption {
     /** Returns the format that the output name selects, unless {@code --to} was given. */
     public <F extends Enum<F>> F format(F chosen, List<F> bySuffix) {
         return namedFormat(chosen, bySuffix).orElse(chosen);
+    }
+
+    /** Returns what selects the format, given the {@link #namedFormat}. */
+    public OutputTarget.Choice choice(Optional<?> named) {
+        if (Objects.requireNonNull(verb).commandLine().getParseResult().hasMatchedOption("--to")) {
+            return OutputTarget.Choice.OPTION;
+        }
+        return named.isPresent() ? OutputTarget.Choice.SUFFIX : OutputTarget.Choice.DEFAULT;
     }
 
     /** Returns the format of {@code --to}, or else that of the output name, or empty if the user has named none. */

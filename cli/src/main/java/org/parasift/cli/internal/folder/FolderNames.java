@@ -9,36 +9,42 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.write.OutputTarget;
 
 /**
- * Chooses each record's file for {@code --out-dir}. A file that is cleaned in place keeps its name, and any other is named after the
- * record's id. Thread-safe.
+ * Chooses each record's file for {@code --out-dir}. A file that is cleaned in place or stays whole keeps its name, and any other is named
+ * after the record's id. Thread-safe.
  */
 public final class FolderNames {
     private final FolderTarget target;
     private final Path folder;
     private final OutputFolder files;
     private final ReadSettings options;
-    private final OutputFormat format;
+    private final OutputTarget output;
 
     /** For each input file in the folder, why it cannot be cleaned in place. */
     private final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
 
-    public FolderNames(FolderTarget target, ReadSettings options, OutputFormat format) {
+    public FolderNames(FolderTarget target, ReadSettings options, OutputTarget output) {
         this.target = target;
         this.folder = target.path();
         this.files = target.files();
         this.options = options;
-        this.format = format;
+        this.output = output;
     }
 
     public RecordFile of(InputDocument document) {
-        String byId = byId(document);
+        OutputTarget written = output.inFolder(document.origin());
+        String byId = written.scope() == OutputTarget.Scope.ONE_FILE
+                ? ofWholeFile(document.origin())
+                : byId(document, written.format());
         if (!(document instanceof InputDocument.Text text)
                 || text.origin().file().equals(InputDocuments.STANDARD_INPUT)) {
             return new RecordFile(byId, false, Optional.empty());
@@ -49,17 +55,25 @@ public final class FolderNames {
         if (!hasOwnName && !isSource(byId, source)) {
             return new RecordFile(byId, false, Optional.empty());
         }
-        Optional<String> obstacle = obstacle(text.origin());
+        Optional<String> obstacle = obstacle(text.origin(), written);
         return new RecordFile(hasOwnName && obstacle.isEmpty() ? own : byId, obstacle.isEmpty(), obstacle);
     }
 
     /** Only a record that is written as Markdown gets its suffix, because other text is not escaped. */
-    private String byId(InputDocument document) {
+    private String byId(InputDocument document, OutputFormat format) {
         String name = files.name(document);
-        boolean markdown = format == OutputFormat.TEXT
-                && document instanceof InputDocument.Text text
-                && text.origin().structure().isPresent();
-        return markdown ? name.substring(0, name.length() - format.suffix().length()) + ".md" : name;
+        boolean markdown =
+                format == OutputFormat.TEXT && document.origin().structure().isPresent();
+        return name.substring(0, name.length() - output.format().suffix().length())
+                + (markdown ? ".md" : format.suffix());
+    }
+
+    private static String ofWholeFile(Origin origin) {
+        String name = Decompression.withoutSuffix(
+                String.valueOf(Path.of(origin.file()).getFileName()));
+        return origin.folder()
+                + name
+                + (Format.of(name).equals(Optional.of(Format.JSONL)) ? "" : OutputFormat.JSON.suffix());
     }
 
     private boolean isSource(String name, Path source) {
@@ -67,13 +81,13 @@ public final class FolderNames {
         return Files.isRegularFile(file) && OverwriteGuard.same(file, source);
     }
 
-    private Optional<String> obstacle(Origin origin) {
-        if (InPlaceCleaning.isConverted(origin.file(), format) || !InPlaceCleaning.isOwnFormat(origin, format)) {
+    private Optional<String> obstacle(Origin origin, OutputTarget written) {
+        if (!InPlaceCleaning.isOwnFormat(origin, written)) {
             return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
         }
         return obstacles.computeIfAbsent(origin.file(), file -> {
             try {
-                Optional<String> obstacle = InPlaceCleaning.obstacle(file, options, format, true);
+                Optional<String> obstacle = InPlaceCleaning.obstacle(file, options, output);
                 return obstacle.isPresent() || target.mayReplace(file)
                         ? obstacle
                         : Optional.of("a link leads to a file outside the folder");

@@ -85,7 +85,7 @@ final class RejectsFolder implements Closeable {
 
     private static boolean isCopiedWhole(InputDocument.Text text) {
         Format input = text.origin().format();
-        boolean exported = !text.origin().rows().isEmpty(); // the other articles of a press export may be kept
+        boolean exported = !text.origin().records().isEmpty(); // the other articles of a press export may be kept
         return (input == Format.HTML || input == Format.MHTML) && !exported && Files.isRegularFile(source(text));
     }
 

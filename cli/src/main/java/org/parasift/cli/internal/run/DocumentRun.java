@@ -19,13 +19,11 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.Layout;
-import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CommandLineMessage;
@@ -168,14 +166,10 @@ public final class DocumentRun {
 
     /** Estimates the memory and work that a record needs, in chars. */
     public static long size(InputDocument document) {
-        if (!(document instanceof InputDocument.Text text)) {
-            return ((InputDocument.Failed) document).source().length();
-        }
-        long size = text.origin().json().map(json -> json.line().length()).orElse(0);
-        for (TableRow row : text.origin().rows()) {
-            size += row.size();
-        }
-        return Math.max(size, text.article().text().length());
+        long size = document.origin().size();
+        return document instanceof InputDocument.Text text
+                ? Math.max(size, text.article().text().length())
+                : size;
     }
 
     static void flush(Console console, @Nullable OutputFiles files) throws IOException {
@@ -274,8 +268,8 @@ public final class DocumentRun {
                     + HEAP_ADVICE;
         }
         InputDocument failure = document instanceof InputDocument.Text text
-                ? RemovedRecord.asFailure(text, reason)
-                : new InputDocument.Failed(document.id(), reason);
+                ? text.failed(reason)
+                : new InputDocument.Failed(document.id(), reason, document.origin());
         return new Done<>(document, failure, work.apply(failure));
     }
 

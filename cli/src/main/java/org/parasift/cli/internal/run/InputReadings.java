@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.binary.TemporaryFile;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.input.InputDocuments;
@@ -112,29 +111,19 @@ public final class InputReadings implements Closeable {
 
     /** Estimates the heap that a record occupies, assuming two bytes per char. */
     private static long bytes(InputDocument document) {
+        Origin origin = document.origin();
+        // A record has its source and its values.
+        long records = RECORD_BYTES * (1L + origin.records().size()) + 4 * origin.size();
+        records += (long) OBJECT_BYTES
+                * origin.records().size()
+                * origin.row().map(row -> row.cells().size()).orElse(0);
         if (!(document instanceof InputDocument.Text text)) {
-            InputDocument.Failed failed = (InputDocument.Failed) document;
-            return RECORD_BYTES + 2L * failed.source().length() + bytes(failed.rows());
+            return records;
         }
-        Origin origin = text.origin();
         long article = 2L * text.article().text().length()
                 + (long) OBJECT_BYTES * text.article().paragraphs().size();
-        long json = origin.json()
-                .map(object -> 2L * (object.line().length() + object.text().length()))
-                .orElse(0L);
         // The markup of a page is not accessible. It takes a few times the memory of its text.
-        long page = origin.page().isPresent() ? 4 * article : 0;
-        return RECORD_BYTES + article + json + page + bytes(origin.rows());
-    }
-
-    private static long bytes(List<TableRow> rows) {
-        long bytes = 0;
-        for (TableRow row : rows) {
-            bytes += 2 * row.size()
-                    + row.source().length()
-                    + (long) OBJECT_BYTES * row.cells().size();
-        }
-        return bytes;
+        return records + article + (origin.page().isPresent() ? 4 * article : 0);
     }
 
     /** Reads the input, and records it unless it turns out to be too large. */

@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 
@@ -28,13 +29,16 @@ public final class RecordChecksum {
 
     private void add(InputDocument.Text text) {
         Origin origin = text.origin();
-        if (origin.json().isPresent()) {
-            add(origin.json().get().line());
-        } else {
+        if (origin.json().isEmpty()) {
             add(text.article().text());
         }
-        for (TableRow row : origin.rows()) {
-            row.cells().forEach(this::add);
+        for (SourceRecord record : origin.records()) {
+            if (record instanceof JsonObject json) {
+                add(json.excerpt().before() + json.excerpt().tail());
+                add(json.line());
+            } else {
+                record.asRow().cells().forEach(this::add);
+            }
         }
         if (origin.markup().isPresent()) {
             add(origin.markup().get().metadata().toString());

@@ -86,8 +86,8 @@ class OffTopicTest {
     void theLogNeedsNoCopyOfARowWithResults() throws IOException {
         clean(Samples.csv(), "--to", "csv", "--results", "--removed", root.resolve("log"));
         assertThat(Files.readAllLines(root.resolve("log")).get(2))
-                .contains("\"results\": [")
-                .doesNotContain("source");
+                .contains("\"edits\": [")
+                .doesNotContain("source", "Russia");
     }
 
     @Test

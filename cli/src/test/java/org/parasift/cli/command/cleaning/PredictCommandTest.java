@@ -207,7 +207,7 @@ class PredictCommandTest {
 
     @Test
     void aRowWithoutValuesKeepsItsPlace() {
-        assertThat(predict("id,text\n1,a goal\n,\n\n3,a treaty\n", "--from", "csv")
+        assertThat(predict("id,text\n1,a goal\n,\n\n3,a treaty\n", "--from", "csv", "--to", "csv")
                         .out()
                         .lines()
                         .map(line -> line.split(",", -1)[0]))
@@ -231,7 +231,7 @@ class PredictCommandTest {
     void aRecordWithoutATextKeepsItsFields() {
         String input = "{\"id\":1,\"url\":\"u1\",\"text\":\"a goal\"}\n{\"id\":2,\"url\":\"u2\"}\n";
         assertThat(predict(input, "--to", "csv").out()).endsWith("\n2,u2,,ERROR,\n");
-        assertThat(predict(input, "--to", "jsonl").out()).contains("{\"id\":2,\"url\":\"u2\",\"parasift\":");
+        assertThat(predict(input, "--to", "jsonl").out()).contains("{\"id\":2,\"url\":\"u2\", \"parasift\":");
     }
 
     @Test

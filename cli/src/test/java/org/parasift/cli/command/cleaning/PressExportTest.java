@@ -199,7 +199,7 @@ class PressExportTest {
                 {"id": "2", "text": "Advertisement"}
                 {"id": "x", "text": "Advertisement"}
                 """);
-        Object[] clean = {"clean", folder, "--out-dir", folder, "--keep", "envoys", "--drop", "advertisement"};
+        Object[] clean = {"clean", folder, "--out-dir", folder, "--to=text", "--keep=envoys", "--drop=advertisement"};
         succeed(clean);
         var first = FolderState.of(folder);
         assertThat(succeed(clean).err()).contains("read      5 articles");
@@ -221,6 +221,7 @@ class PressExportTest {
             "--out-dir=" + folder,
             "--removed=" + root.resolve("log.jsonl"),
             "--request-field=request",
+            "--to=text",
             "--keep=envoys",
             "--resume"
         };

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.OutputTarget;
 
 /** In the tables below, a slash is a line feed and a tilde is a carriage return. */
 class TableOutputTest {
@@ -103,11 +105,11 @@ class TableOutputTest {
     }
 
     @Test
-    void aConvertedTableIsRestoredInTheOutputFormat() throws IOException {
+    void aTableInOneObjectIsRestoredFromCsv() throws IOException {
         clean(json("{'n': [1, 2], 'text': ['Talks\\nAdvert', 'Advert']}"), "out.csv");
         assertThat(Run.in(root, "", "restore", root.resolve("out.csv"), "--removed", root.resolve("log"))
                         .out())
-                .isEqualTo(lines("n,text/1,\"Talks/Advert\"/2,Advert/"));
+                .isEqualTo("{\"n\": [1, 2], \"text\": [\"Talks\\nAdvert\", \"Advert\"]}");
     }
 
     @Test
@@ -176,16 +178,19 @@ class TableOutputTest {
         ArticleCleaner cleaner = ArticleCleaner.builtIn();
         List<String> last = new ArrayList<>();
         for (boolean resumed : List.of(false, true)) {
-            CleanedRecords records = new CleanedRecords(OutputFormat.CSV, false);
+            CleanedRecords records = writer(OutputFormat.CSV);
             try (InputDocuments documents = InputDocuments.open(in, ReadSettings.DEFAULT)) {
                 InputDocument.Text first = (InputDocument.Text) documents.next();
                 InputDocument.Text second = (InputDocument.Text) documents.next();
                 if (resumed) {
                     records.skip(first, text -> cleaner.clean(text.article()));
                 } else {
-                    records.of(first, cleaner.clean(first.article()), "");
+                    records.prepare(first, cleaner.clean(first.article()), "", Optional.empty())
+                            .get();
                 }
-                last.add(records.of(second, cleaner.clean(second.article()), "").text());
+                last.add(records.prepare(second, cleaner.clean(second.article()), "", Optional.empty())
+                        .get()
+                        .text());
             }
         }
         assertThat(last.get(1)).isEqualTo(last.get(0)).startsWith("b,0,").contains("\na,1,");
@@ -272,5 +277,10 @@ class TableOutputTest {
 
     private static String lines(String text) {
         return text.replace('/', '\n').replace('~', '\r');
+    }
+
+    private static CleanedRecords writer(OutputFormat format) {
+        OutputTarget target = new OutputTarget(format, OutputTarget.Choice.OPTION, OutputTarget.Scope.SEVERAL_FILES);
+        return new CleanedRecords(new CleanedRecords.Options(target, false, false, false, false), false);
     }
 }

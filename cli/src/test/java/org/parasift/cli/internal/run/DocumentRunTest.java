@@ -12,7 +12,7 @@ import org.parasift.text.ParagraphSplitter;
 class DocumentRunTest {
     @Test
     void aRepeatedArticleThatExhaustsTheHeapHasNoResult() {
-        var origin = new Origin("a.txt", "", Format.TEXT, false, "", Optional.empty());
+        var origin = new Origin("a.txt", "", Format.TEXT, false, "");
         var article = new InputDocument.Text("a", ParagraphSplitter.split("a", "The envoys met."), origin);
         assertThat(DocumentRun.repeat(article, InputDocument.Text::id)).contains("a");
         Optional<String> result = DocumentRun.repeat(article, text -> {

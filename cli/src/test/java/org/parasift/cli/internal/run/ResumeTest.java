@@ -197,12 +197,12 @@ class ResumeTest {
 
     @Test
     void filesOfAFolderThatAreThereAreLeftAlone() throws IOException {
-        Object[] args = words("clean - --from jsonl --out-dir DIR", folder);
+        Object[] args = words("clean - --from jsonl --to text --out-dir DIR", folder);
         Run.in(root, records(), args);
         Path dir = folder.resolve("dir");
         Files.writeString(dir.resolve("3.txt"), "already done");
         Files.delete(dir.resolve("4.txt"));
-        Run.in(root, records(), words("clean - --from jsonl --out-dir DIR --resume", folder));
+        Run.in(root, records(), words("clean - --from jsonl --to text --out-dir DIR --resume", folder));
         assertThat(dir.resolve("3.txt")).hasContent("already done");
         assertThat(dir.resolve("4.txt")).hasContent(PROSE + " 4");
         try (var files = Files.list(dir)) {

@@ -91,12 +91,14 @@ final class ColumnSurvey {
         List<List<String>> current = new ArrayList<>();
         String sheet = "";
         long chars = 0;
-        while (longest.size() < SAMPLE_ROWS && chars < 2 * TableSource.HEAD && next(reader) != null) {
+        for (DataRecord record = next(reader);
+                record != null && longest.size() < SAMPLE_ROWS && chars < 2 * TableSource.HEAD;
+                record = next(reader)) {
             if (!sheet.equals(reader.place(0))) {
                 sheet = reader.place(0);
                 current = new ArrayList<>();
             }
-            TableRow row = reader.row().orElseThrow();
+            TableRow row = record.row().orElseThrow();
             current.add(row.cells());
             chars += row.size();
             longest = current.size() > longest.size() ? current : longest;
@@ -112,8 +114,9 @@ final class ColumnSurvey {
         List<String> names = List.of();
         int unread = 0;
         for (DataRecord record = next(reader); record != null && unread < SAMPLE_ROWS; record = next(reader)) {
-            Optional<TableRow> row = record.wrong().isEmpty() ? reader.row() : Optional.empty();
-            if (record.json().isPresent()) {
+            Optional<TableRow> row =
+                    record.wrong().isEmpty() && record.json().isEmpty() ? record.row() : Optional.empty();
+            if (record.wrong().isEmpty() && record.json().isPresent()) {
                 add(JsonMembers.values(record.json().get().tree()));
             } else if (row.isPresent() && reader.header().isPresent()) {
                 if (!header.equals(row.get().header().names())) {

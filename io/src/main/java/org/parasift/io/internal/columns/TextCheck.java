@@ -44,8 +44,8 @@ public final class TextCheck {
     }
 
     private static String describeColumn(InputDocument.Text text) {
-        return text.origin().rows().stream()
-                .findFirst()
+        return text.origin()
+                .row()
                 .map(TableRow::header)
                 .filter(header -> header.text() >= 0)
                 .map(header -> "column " + quote(header.selectors().get(header.text())))

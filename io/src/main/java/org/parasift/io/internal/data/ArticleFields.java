@@ -114,7 +114,7 @@ final class ArticleFields {
      *
      * @throws MalformedDataException if the record completes a sample that is ambiguous
      */
-    void see(Map<Field, String> fileNames, DataRecord record, Optional<TableRow> row) {
+    void see(Map<Field, String> fileNames, DataRecord record) {
         // A blank or broken row may lack the number that the other rows have.
         boolean isUsable = fileNames.containsKey(Field.PARAGRAPH)
                 ? record.value(Field.PARAGRAPH).isPresent()
@@ -132,7 +132,7 @@ final class ArticleFields {
         singleLines += isSingleLine(text) ? 1 : 0;
         shortLines += isShortLine(text) ? 1 : 0;
         if (!text.isEmpty() || isRequested()) {
-            PageIdentity page = page(record, row);
+            PageIdentity page = page(record);
             articles.add(record.text(Field.ARTICLE), page, record);
             ids.add(record.text(Field.ID), page, record);
         }
@@ -298,21 +298,21 @@ final class ArticleFields {
     }
 
     /** Returns a paragraph with the article and position that {@link ArticleRows} needs, and any other record as it is. */
-    DataRecord place(DataRecord record, Optional<TableRow> row) {
+    DataRecord place(DataRecord record) {
         if (!inArticles()) {
             return record;
         }
         boolean byNumber = state == State.NUMBERED;
         return joined.assign(
                 record,
-                page(record, row),
+                page(record),
                 byNumber,
                 !byNumber && !isRequested(),
                 cause -> warn(cause, options.place(record.line())));
     }
 
-    private PageIdentity page(DataRecord record, Optional<TableRow> row) {
-        return isRequested() ? PageIdentity.NONE : PageIdentity.of(row, record.json());
+    private PageIdentity page(DataRecord record) {
+        return isRequested() ? PageIdentity.NONE : PageIdentity.of(record);
     }
 
     /** Returns whether the user said that rows are paragraphs, by naming their article or asking for file order. */

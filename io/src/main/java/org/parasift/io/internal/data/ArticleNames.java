@@ -81,7 +81,7 @@ public final class ArticleNames {
         if (!isNumbered) {
             values.put(Field.PARAGRAPH, ArticleRows.NEXT);
         }
-        return new DataRecord(row.line(), row.number(), values, wrong, row.json(), row.source());
+        return new DataRecord(row.line(), row.number(), values, wrong, row.source());
     }
 
     /** Returns the name that an article has in its file. */

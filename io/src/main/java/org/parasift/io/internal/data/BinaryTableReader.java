@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.binary.RowSource.Row;
-import org.parasift.io.internal.data.RowSampler.Entry;
 
 /** Reads the sheets of a workbook, or a Parquet file, as tables. Each sheet has its own header and layout. */
 final class BinaryTableReader extends DataReader {
@@ -94,11 +93,6 @@ final class BinaryTableReader extends DataReader {
     @Override
     public String place(long line) {
         return table.own.place(line);
-    }
-
-    @Override
-    public Optional<TableRow> row() {
-        return table.sampler.row();
     }
 
     @Override
@@ -205,11 +199,11 @@ final class BinaryTableReader extends DataReader {
             this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);
         }
 
-        private @Nullable Entry read() throws IOException {
+        private @Nullable DataRecord read() throws IOException {
             for (Row row = take(sheet); row != null; row = take(sheet)) {
                 if (blankRows && !sheet.isEmpty() && row.number() > lastRow + 1) {
                     ahead.push(row);
-                    return blankEntry(header, ++number, ++lastRow);
+                    return blankRow(header, ++number, ++lastRow);
                 }
                 lastRow = row.number();
                 List<String> cells = TypedRows.cells(row);
@@ -221,14 +215,13 @@ final class BinaryTableReader extends DataReader {
             return null;
         }
 
-        private Entry record(Row row, List<String> cells) throws IOException {
+        private DataRecord record(Row row, List<String> cells) throws IOException {
             long line = row.number();
             String tooLarge = RecordOptions.tooLarge(options.largest());
             int width = header.names().size();
             if (cells.isEmpty()) {
-                TableRow blank = new TableRow(header, Collections.nCopies(width, ""), List.of(), "");
-                return new Entry(
-                        new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), ""), Optional.of(blank));
+                TableRow blank = new TableRow(header, Collections.nCopies(width, ""), List.of());
+                return new DataRecord(line, ++number, Map.of(), tooLarge, blank);
             }
             List<String> literals = new ArrayList<>();
             for (JsonNode value : row.values()) {
@@ -243,7 +236,7 @@ final class BinaryTableReader extends DataReader {
                 notices.add("cells to the right of " + limit + " are ignored", own.place(line));
             }
             int text = columns.text(cells::get);
-            TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width), "");
+            TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width));
             boolean binary =
                     text < row.values().size() && row.values().get(text).isBinary();
             String wrong = all.size() > options.largest()
@@ -256,7 +249,7 @@ final class BinaryTableReader extends DataReader {
             if (sheet.isEmpty() && label >= 0 && literals.get(label).equals("null")) {
                 values.remove(Field.LABEL);
             }
-            return new Entry(new DataRecord(line, ++number, values, wrong, Optional.empty(), ""), Optional.of(all));
+            return new DataRecord(line, ++number, values, wrong, all);
         }
     }
 

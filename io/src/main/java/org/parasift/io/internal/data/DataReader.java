@@ -92,11 +92,6 @@ public abstract class DataReader implements Closeable {
         }
     }
 
-    /** {@return all columns of the last record, if it is a table row} */
-    public Optional<TableRow> row() {
-        return Optional.empty();
-    }
-
     /**
      * Passes on all fields of each JSON record by path, even if it has no text. Call it instead of {@link #next}. Readers
      * of other formats pass on nothing.
@@ -160,9 +155,8 @@ public abstract class DataReader implements Closeable {
     }
 
     /** Creates the record of a table row that has no values. */
-    static RowSampler.Entry blankEntry(TableRow.Header header, long number, long line) {
-        TableRow row = new TableRow(header, Collections.nCopies(header.names().size(), ""), List.of(), "");
-        return new RowSampler.Entry(
-                new DataRecord(line, number, Map.of(Field.TEXT, ""), "", Optional.empty(), ""), Optional.of(row));
+    static DataRecord blankRow(TableRow.Header header, long number, long line) {
+        TableRow row = new TableRow(header, Collections.nCopies(header.names().size(), ""), List.of());
+        return new DataRecord(line, number, Map.of(Field.TEXT, ""), "", row);
     }
 }

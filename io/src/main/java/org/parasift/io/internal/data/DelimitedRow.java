@@ -118,6 +118,20 @@ final class DelimitedRow {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
+    /** Returns the bytes with the line terminator, which must not be modified. */
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /** Returns whether a value can be decoded. */
+    boolean isText(int index) {
+        return TextDecoder.isText(Arrays.copyOfRange(bytes, cells.get(index).from, cells.get(index).to));
+    }
+
+    Cell range(int index) {
+        return cells.get(index);
+    }
+
     boolean isQuoted(int index) {
         return cells.get(index).quoted;
     }

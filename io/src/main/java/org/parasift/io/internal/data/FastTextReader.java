@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +91,6 @@ final class FastTextReader extends DataReader {
     }
 
     private DataRecord record(Map<Field, String> values, String wrong) {
-        return new DataRecord(line, line, values, wrong, Optional.empty(), "");
+        return new DataRecord(line, line, values, wrong);
     }
 }

@@ -1,7 +1,6 @@
 package org.parasift.io.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,9 +48,10 @@ public final class JsonMembers {
     /** Returns the records in the only object of a file: a table of pandas, records by key, or a wrapped list. */
     private static Stream<? extends JsonNode> recordsIn(JsonNode object) {
         String anyColumn = JsonRows.names(object).stream().findFirst().orElse("");
-        List<ObjectNode> rows = JsonRows.of(object, new FieldNames(Map.of(Field.TEXT, anyColumn)));
-        if (!rows.isEmpty()) {
-            return rows.stream();
+        Optional<JsonTable> table =
+                JsonTable.of(object.toString(), object, new FieldNames(Map.of(Field.TEXT, anyColumn)));
+        if (table.isPresent()) {
+            return table.get().rows().stream().map(JsonSyntax::tree);
         }
         if (object.valueStream().allMatch(JsonNode::isObject)) {
             return object.valueStream();

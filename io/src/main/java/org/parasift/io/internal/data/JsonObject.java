@@ -5,41 +5,28 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.JsonStrings;
 
 /**
  * A JSON object and the position of its text. Other members are never reformatted, so numbers keep every digit.
  *
  * @param line the object on one line, with line breaks between members replaced by spaces
- * @param id the value of the id field, or null
  * @param text the value of the text field
- * @param start the offset of that value's opening quote
- * @param end the offset after its closing quote
- * @param before the input between the previous record and this one
- * @param lineEnd the line terminator after the object, or an empty string
- * @param breaks the offsets of the original line feeds in {@code line}; a carriage return is stored as {@code -1 -
- *     offset}
+ * @param start the offset of that value, which is the same in the excerpt's body; 0 if the object has no text field
+ * @param end the offset after that value
+ * @param key the key under which its wrapper holds it, as an {@code id} member, if that serves as its id; otherwise empty
+ * @param excerpt its part of the file
+ * @param tableRow its row, if it is from a {@link JsonTable}; the excerpt of the last row is then the whole table
  */
 public record JsonObject(
-        String line,
-        @Nullable String id,
-        String text,
-        int start,
-        int end,
-        String before,
-        String lineEnd,
-        List<Integer> breaks) {
+        String line, String text, int start, int end, String key, JsonExcerpt excerpt, Optional<JsonTable.Row> tableRow)
+        implements JsonRecord {
     /** A shorter text may be a title too. */
     private static final int LONG_TEXT = 500;
-
-    /** Copies the line breaks. */
-    public JsonObject {
-        breaks = List.copyOf(breaks);
-    }
 
     /** {@return the parsed object} */
     public JsonNode tree() {
@@ -49,9 +36,13 @@ public record JsonObject(
     /** {@return the parsed object, with null in place of a long text, which is faster than {@link #tree()}} */
     public JsonNode metadata() {
         String json = end - start < LONG_TEXT ? line : line.substring(0, start) + "null" + line.substring(end);
-        // Arrays, such as embeddings, are converted only if they are read. A caller's own line may start with
-        // whitespace.
-        return json.startsWith("{") ? ParsedJson.ofObject(json, name -> false).tree() : JsonSyntax.tree(json);
+        // Arrays, such as embeddings, are converted only if they are read.
+        return ParsedJson.ofObject(withKey(json), name -> false).tree();
+    }
+
+    /** Adds the {@link #key} to a version of this object that will be taken out of its wrapper. */
+    public String withKey(String object) {
+        return key.isEmpty() ? object : "{" + key + ", " + object.substring(1);
     }
 
     /** {@return the member names that lead to the text} */
@@ -71,33 +62,73 @@ public record JsonObject(
         }
     }
 
-    /** {@return the object as it appears in the input, including the text before it and its line terminator} */
-    public String original() {
-        return before + withBreaks(line, breaks) + lineEnd;
+    /** {@inheritDoc} A nested text moves to a column of its own. */
+    @Override
+    public TableRow asRow() {
+        String object = withKey(line);
+        int textStart = start + object.length() - line.length();
+        int textEnd = textStart + end - start;
+        List<String> names = new ArrayList<>();
+        List<String> cells = new ArrayList<>();
+        List<String> literals = new ArrayList<>();
+        int column = -1;
+        for (JsonSpan member : JsonSpan.childrenOf(object)) {
+            boolean isText = start > 0 && member.valueStart() == textStart;
+            boolean holdsText = start > 0 && member.valueStart() < textStart && textEnd <= member.end();
+            String literal = holdsText
+                    ? object.substring(member.valueStart(), textStart) + "null"
+                            + object.substring(textEnd, member.end())
+                    : member.valueIn(object);
+            column = isText ? names.size() : column;
+            names.add(member.name());
+            literals.add(literal);
+            cells.add(isText && literal.startsWith("\"") ? text : cell(literal));
+        }
+        if (column < 0) {
+            column = names.size();
+            names.add("text");
+            cells.add(text);
+            literals.add(quote(text));
+        }
+        return new TableRow(new TableRow.Header(names, column, ',', "\n", ""), cells, literals);
     }
 
-    /** Restores the line breaks of a one-line object from offsets as in {@link #breaks()}. */
-    public static String withBreaks(String line, Iterable<Integer> breaks) {
-        StringBuilder object = new StringBuilder(line);
-        breaks.forEach(at -> object.setCharAt(at < 0 ? -1 - at : at, at < 0 ? '\r' : '\n'));
-        return object.toString();
+    private static String cell(String literal) {
+        if (!literal.startsWith("\"")) {
+            return literal.equals("null") ? "" : literal;
+        }
+        return literal.indexOf('\\') < 0
+                ? literal.substring(1, literal.length() - 1)
+                : JsonSyntax.tree(literal).asText();
     }
 
-    /** Returns the object on one line, with an added field whose value is JSON, and with the new text if given. */
-    public String with(Optional<String> newText, String field, String value) {
-        int brace = line.lastIndexOf('}');
-        // An empty text keeps its original form, which may be null.
-        String changed = newText.filter(other -> !(other.isEmpty() && text.isEmpty()))
-                .map(JsonObject::quote)
-                .orElse(null);
-        String added = ", " + quote(field) + ": " + value + line.substring(brace);
-        return changed == null
-                ? line.substring(0, brace) + added
-                : line.substring(0, start) + changed + line.substring(end, brace) + added;
+    @Override
+    public byte[] bytes(Charset charset) {
+        return excerpt.text().getBytes(charset);
+    }
+
+    @Override
+    public boolean isComplete() {
+        return true;
+    }
+
+    @Override
+    public long size() {
+        return (long) excerpt.before().length() + line.length();
+    }
+
+    @Override
+    public JsonObject in(JsonExcerpt other) {
+        return new JsonObject(line, text, start, end, key, other, tableRow);
     }
 
     /** Quotes a text as a JSON string, escaping unpaired surrogates. */
     public static String quote(String text) {
         return JsonStrings.quote(text);
+    }
+
+    /** Replaces the line breaks between the tokens of a JSON text with spaces. */
+    public static String onOneLine(String json) {
+        return json.replace('\n', ' ').replace('\r', ' ');
     }
 }

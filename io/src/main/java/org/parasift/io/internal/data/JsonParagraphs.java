@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * ["On", {"type": "bold", "text": "e."}]                                runs (Telegram)
  * </pre>
  */
-final class JsonParagraphs {
+public final class JsonParagraphs {
     /** Names of arrays that hold the parts of one text; others, such as {@code articles}, hold several texts. */
     private static final Set<String> TEXTS = words("""
             text body content paragraphs maintext articlebody articletext fulltext bodytext blocks sections sentences \
@@ -52,7 +52,21 @@ final class JsonParagraphs {
         EITHER
     }
 
+    /** The strings that make up the text so far, in order. */
+    private final List<JsonNode> strings = new ArrayList<>();
+
     private JsonParagraphs() {}
+
+    /** Returns the strings that make up a text in parts, in order. The text joins them, with or without line breaks. */
+    public static List<JsonNode> stringsOf(JsonNode value) {
+        JsonParagraphs parts = new JsonParagraphs();
+        parts.text(value, false);
+        return parts.strings;
+    }
+
+    private static String join(JsonNode value) {
+        return new JsonParagraphs().text(value, false);
+    }
 
     private static Set<String> words(String words) {
         return Set.of(words.split(" ", -1));
@@ -70,18 +84,18 @@ final class JsonParagraphs {
                     ((value.has("summary") || value.has("lead")) && (value.has("sections") || value.has("paragraphs")))
                             || value.path("root").has("children")
                             || value.path("ops").isArray();
-            return body && named && !value.has("title") ? text(value, false) : "";
+            return body && named && !value.has("title") ? join(value) : "";
         }
         boolean strings = !any(value, part -> !part.isTextual());
         boolean parts = any(value, JsonParagraphs::isTypedText)
                 || (named && !any(value, part -> part.isArray() || part.isNumber() || isArticle(part)));
-        return strings || parts ? text(value, false) : "";
+        return strings || parts ? join(value) : "";
     }
 
     /** Returns the text in a value that is known to be one text, such as a cell of the text column. */
     static String ofText(JsonNode value) {
         boolean document = value.path("blocks").isArray() || type(value).matches("doc|document|root");
-        return document ? text(value, false) : value.isTextual() ? value.asText() : of("text", value);
+        return document ? join(value) : value.isTextual() ? value.asText() : of("text", value);
     }
 
     /** Returns whether an array consists of the blocks of one text, whatever its name. */
@@ -97,13 +111,21 @@ final class JsonParagraphs {
         return any(array, part -> RUNS.contains(type(part)) && !isArticle(part));
     }
 
-    /** Returns whether an array has nothing but empty strings, nulls and media blocks. */
-    static boolean isEmpty(JsonNode array) {
+    /** Returns whether a text in parts has nothing but empty strings, nulls and media blocks, as after all of it was removed. */
+    static boolean isEmpty(JsonNode value) {
+        if (!value.isArray()) {
+            return hasOnlyBlankParts(value);
+        }
         return !any(
-                array,
+                value,
                 part -> part.isValueNode()
                         ? !part.asText("").isBlank()
-                        : !MEDIA.matcher(type(part)).matches());
+                        : !MEDIA.matcher(type(part)).matches() && !hasOnlyBlankParts(part));
+    }
+
+    private static boolean hasOnlyBlankParts(JsonNode value) {
+        List<JsonNode> parts = stringsOf(value);
+        return !parts.isEmpty() && parts.stream().allMatch(part -> part.asText().isBlank());
     }
 
     private static boolean any(JsonNode array, Predicate<JsonNode> test) {
@@ -125,7 +147,7 @@ final class JsonParagraphs {
             boolean address = name.equals("url") || name.equals("link");
             if (name.equals("title")
                     || name.equals("body")
-                    || (address && !members(part, false).isEmpty())) {
+                    || (address && !new JsonParagraphs().members(part, false).isEmpty())) {
                 return true;
             }
         }
@@ -142,9 +164,9 @@ final class JsonParagraphs {
     }
 
     /** Returns the text of a node; {@code inline} says that an array here would hold the runs of one paragraph. */
-    private static String text(JsonNode node, boolean inline) {
+    private String text(JsonNode node, boolean inline) {
         if (node.isValueNode()) {
-            return node.isTextual() ? node.asText() : "";
+            return node.isTextual() ? use(node) : "";
         }
         if (node.isArray()) {
             return join(node, inline);
@@ -153,8 +175,13 @@ final class JsonParagraphs {
         return BREAKS.contains(type) ? "\n" : members(node, !MEDIA.matcher(type).matches());
     }
 
+    private String use(JsonNode string) {
+        strings.add(string);
+        return string.asText();
+    }
+
     /** Joins the members that hold text. With {@code search}, a block that has none gives any prose in it instead. */
-    private static String members(JsonNode block, boolean search) {
+    private String members(JsonNode block, boolean search) {
         String type = type(block);
         boolean paragraph = PARAGRAPH.matcher(type).matches() || RUNS.contains(type);
         List<String> texts = new ArrayList<>();
@@ -177,16 +204,16 @@ final class JsonParagraphs {
         return String.join("\n", texts);
     }
 
-    private static void prose(JsonNode node, List<String> into) {
+    private void prose(JsonNode node, List<String> into) {
         String text = node.isTextual() ? node.asText() : "";
         if (text.strip().split("\\s+", 5).length == 5
                 || SENTENCE_END.matcher(text).find()) {
-            into.add(text);
+            into.add(use(node));
         }
         node.forEach(child -> prose(child, into));
     }
 
-    private static String join(JsonNode parts, boolean inline) {
+    private String join(JsonNode parts, boolean inline) {
         boolean leaves = inline && any(parts, JsonParagraphs::isLeaf);
         boolean formatted = any(parts, part -> part.isObject() && kind(part, leaves) == Kind.RUN);
         StringBuilder joined = new StringBuilder();

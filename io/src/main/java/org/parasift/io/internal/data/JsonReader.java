@@ -1,34 +1,38 @@
 package org.parasift.io.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.data.JsonExcerpt.Layout;
+import org.parasift.io.internal.data.JsonExcerpt.Place;
 import org.parasift.io.internal.data.JsonFields.Problem;
 
 /**
  * Reads JSON objects, whether one per line, pretty-printed, or nested in arrays and wrappers. A broken line becomes a
- * failed record. The text between objects is kept, so that the file can be restored.
+ * failed record. Each record has its {@link JsonExcerpt}, so that the file can be written with edits, and restored.
  */
 public final class JsonReader extends DataReader {
+    /** The warning about a wrapper, which applies only if its records are written without it. */
+    public static final String WRAPPER_FIELDS = "fields outside the articles are not copied to them";
+
     private static final int MAX_NAMES = 100;
+
+    /** The number of objects that may describe an export before its first wrapper. */
+    private static final int MAX_DESCRIPTIONS = 10;
 
     private final JsonSequence objects;
     private final JsonFields fields;
@@ -43,21 +47,32 @@ public final class JsonReader extends DataReader {
 
     private final RowSampler sampler;
 
-    /** The row of the record last returned. */
-    private Optional<TableRow> row = Optional.empty();
-
-    /** The row of the record last read, if that is part of a table in one object. */
-    private Optional<TableRow> partRow = Optional.empty();
-
     /** Decodes lines on trial, so it must not count replaced bytes. */
     private final TextDecoder strict = new TextDecoder(Optional.empty(), false);
 
     /** The current object, if it was parsed as a whole line. */
     private @Nullable ParsedJson parsedLine;
 
-    private final Deque<ObjectNode> together = new ArrayDeque<>();
+    /** The records that are read but not yet returned: the rows of a table, and objects without a text. */
+    private final Deque<DataRecord> ready = new ArrayDeque<>();
+
+    /** The leading objects of an array that have no text. They describe the articles if a wrapper follows, and fail otherwise. */
+    private final List<DataRecord> descriptions = new ArrayList<>();
+
+    private boolean hasRecordOutsideWrapper;
     private boolean mayHoldSeveral = true;
-    private boolean isPart;
+
+    /** Whether the keys of the open wrapper are the ids of its records. */
+    private boolean isKeyed;
+
+    private @Nullable Layout layout;
+    private boolean mayWait;
+    private boolean findsLast;
+    private long returned;
+
+    /** The record after the one last returned, or what reading it threw. */
+    private RowSampler.@Nullable Source following;
+
     private long elements;
     private boolean blankTexts;
 
@@ -73,7 +88,7 @@ public final class JsonReader extends DataReader {
         this.fields = new JsonFields(options, notices);
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
-        this.sampler = new RowSampler(articles, fields.otherNames(), this::readEntry, this::isIdle);
+        this.sampler = new RowSampler(articles, fields.otherNames(), this::read, this::isIdle);
     }
 
     /** Sets whether a text that is null, NaN or an empty array is read as empty instead of failing the record. */
@@ -82,48 +97,80 @@ public final class JsonReader extends DataReader {
         return this;
     }
 
+    /**
+     * Lets this reader look beyond a record, for the writers.
+     *
+     * @param waits whether to wait for the end of the input after a first value that may be a whole {@link Layout#DOCUMENT}
+     * @param findsLast whether to read one record ahead, so that the last one has the {@linkplain JsonExcerpt#tail end of the file}
+     */
+    public JsonReader lookingAhead(boolean waits, boolean findsLast) {
+        this.mayWait = waits;
+        this.findsLast = findsLast;
+        return this;
+    }
+
     @Override
     public @Nullable DataRecord next() throws IOException {
-        DataRecord record = sampler.next();
-        if (record != null) {
-            row = sampler.row()
-                    .or(() -> record.json()
-                            .filter(json -> articles.inArticles())
-                            .map(json -> TableRow.of(json).withSource(rowSource(json))));
+        DataRecord record = following == null ? sampler.next() : following.read();
+        following = null;
+        if (record == null || !findsLast || layout == Layout.RECORD_LINES) {
+            return record;
         }
-        return record;
+        returned++;
+        try {
+            DataRecord next = sampler.next();
+            following = () -> next;
+            return next == null ? withTail(record) : record;
+        } catch (IOException | MalformedDataException e) {
+            following = () -> {
+                throw e;
+            };
+            return record;
+        }
+    }
+
+    private DataRecord withTail(DataRecord last) {
+        if (!(last.source().orElse(null) instanceof JsonRecord json)) {
+            return last;
+        }
+        JsonRecord ending = json.in(json.excerpt().endingFile(objects.takeBetween(), returned == 1));
+        return new DataRecord(last.line(), last.number(), last.values(), last.wrong(), ending);
     }
 
     private boolean isIdle() {
-        return together.isEmpty() && isIdle(objects.next());
-    }
-
-    private RowSampler.@Nullable Entry readEntry() throws IOException {
-        DataRecord record = read();
-        return record == null ? null : new RowSampler.Entry(record, partRow);
+        return ready.isEmpty() && isIdle(objects.next());
     }
 
     private @Nullable DataRecord read() throws IOException {
-        while (true) {
-            partRow = Optional.empty();
-            isPart = !together.isEmpty();
+        while (ready.isEmpty()) {
             parsedLine = null;
-            if (!isPart && !objects.advance(stalled, this::parseLine)) {
-                return null;
+            if (!objects.advance(stalled, this::parseLine)) {
+                release();
+                break;
             }
-            if (!objects.problem().isEmpty()) {
-                return failed(objects.problem(), OversizedObject.id(objects.head(), options.fields()));
-            }
+            isKeyed &= objects.isInWrapper();
             try {
-                String part = isPart ? together.remove().toString() : "";
-                DataRecord record = isPart ? record(part, fields.find(part), part) : object();
-                if (record != null) {
-                    return record;
+                if (objects.problem().isEmpty()) {
+                    readObject();
+                } else {
+                    add(broken(objects.problem(), OversizedObject.id(objects.head(), options.fields())));
                 }
             } catch (MalformedDataException e) {
-                return failed(String.valueOf(e.getMessage()), null);
+                add(unusable(String.valueOf(e.getMessage())));
             }
         }
+        return ready.poll();
+    }
+
+    private void add(DataRecord record) {
+        hasRecordOutsideWrapper |= !objects.isInWrapper();
+        release();
+        ready.add(record);
+    }
+
+    private void release() {
+        ready.addAll(descriptions);
+        descriptions.clear();
     }
 
     /** Parses the window up to an index, and returns whether it is one object. */
@@ -141,40 +188,79 @@ public final class JsonReader extends DataReader {
         JsonMembers.read(window, options, records);
     }
 
-    /** Returns the object's record, or null if it is a wrapper whose records come next. */
-    private @Nullable DataRecord object() {
-        String text = parsedLine != null ? parsedLine.source() : decode(objects.end(), 0, objects.line());
-        boolean oneLine = (parsedLine != null || text.indexOf('\n') < 0) && text.indexOf('\r') < 0;
-        String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
-        if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
-            together.addAll(JsonRows.of(JsonSyntax.exactTree(line), options.fields()));
-        }
-        mayHoldSeveral = !together.isEmpty();
+    /** Adds the records of the current object, or opens it if it is a wrapper. */
+    private void readObject() throws IOException {
+        String body = parsedLine != null ? parsedLine.source() : decode(objects.end(), 0, objects.line());
+        String line = JsonObject.onOneLine(body);
+        mayHoldSeveral = mayHoldSeveral && line.startsWith("{") && !objects.isInArray() && readSeveral(body, line);
         if (mayHoldSeveral) {
-            notices.add("read one JSON object as a table of records", where());
-            objects.takeBetween();
-            return null;
+            return;
         }
+
         JsonFields.Found found;
         try {
             found = parsedLine != null ? fields.find(parsedLine) : fields.find(line);
         } catch (MalformedDataException e) {
             // In well-formed JSON, this means that several members have an equal claim to be the text.
             if (e.getCause() == null && line.startsWith("{") && unwrap(line, false)) {
-                return null;
+                return;
             }
             throw e;
         }
         boolean wrapper = found.text() == null
                 ? found.has(Problem.ABSENT) || (found.has(Problem.ERROR_RESPONSE) && isIncidental(line, found, ""))
                 : isIncidental(line, found, found.text());
-        return wrapper
-                        && unwrap(
-                                line,
-                                found.text() == null
-                                        && isEmptyPage(found.object().tree()))
-                ? null
-                : record(line, found, text);
+        if (wrapper
+                && unwrap(
+                        line, found.text() == null && isEmptyPage(found.object().tree()))) {
+            return;
+        }
+        boolean describes = mayDescribeWrappers(line, found);
+        if (describes && !arrays.isEmpty()) {
+            objects.open(List.of());
+        } else if (describes && descriptions.size() < MAX_DESCRIPTIONS) {
+            descriptions.add(record(line, found, excerpt(body, false), Optional.empty()));
+        } else {
+            add(record(line, found, excerpt(body, false), Optional.empty()));
+        }
+    }
+
+    /** Reads a table in one object, or opens an object that has a key for each record. Returns false for any other. */
+    private boolean readSeveral(String body, String line) throws IOException {
+        JsonNode tree = JsonSyntax.tree(line);
+        Optional<JsonTable> table = JsonTable.of(body, tree, options.fields());
+        if (table.isEmpty()) {
+            isKeyed = JsonRows.isKeyed(tree, options.fields()) && unwrap(line, false);
+            return isKeyed;
+        }
+        notices.add("read one JSON object as a table of records", where());
+        JsonExcerpt whole = excerpt(body, true);
+        JsonExcerpt none = new JsonExcerpt("", "", "", "", whole.layout(), Place.OTHER);
+        List<String> rows = table.get().rows();
+        for (int i = 0; i < rows.size(); i++) {
+            JsonTable.Row row = new JsonTable.Row(table.get(), i);
+            String object = JsonObject.onOneLine(rows.get(i));
+            JsonExcerpt excerpt = row.isLast() ? whole : none;
+            try {
+                add(record(object, fields.find(object), excerpt, Optional.of(row)));
+            } catch (MalformedDataException e) {
+                JsonObject unread = new JsonObject(object, "", 0, 0, "", excerpt, Optional.of(row));
+                add(failed(String.valueOf(e.getMessage()), null, unread));
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether an element of the file's array is like the header of an SQL export, with no sign of an article. */
+    private boolean mayDescribeWrappers(String line, JsonFields.Found found) {
+        if (!found.has(Problem.ABSENT) || hasRecordOutsideWrapper || !objects.isInArray() || objects.isInWrapper()) {
+            return false;
+        }
+        JsonNode object = found.object().tree();
+        return found.id() == null
+                && !JsonNesting.hasTitle(object)
+                && !object.has("url")
+                && nesting.contents(line).unread().isEmpty();
     }
 
     /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
@@ -196,66 +282,80 @@ public final class JsonReader extends DataReader {
                 && nesting.others(object, around).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
     }
 
-    /** Creates the record of an object; {@code original} is its source, including line breaks. */
-    private DataRecord record(String line, JsonFields.Found located, String original) {
+    /** Creates the record of an object. */
+    private DataRecord record(String line, JsonFields.Found located, JsonExcerpt excerpt, Optional<JsonTable.Row> row) {
         reportNested(line, located);
         boolean mayBeBlank = blankTexts || (!labelled && (articles.isPending() || articles.inArticles()));
         JsonFields.Found found = located.text() == null && mayBeBlank ? fields.blank(located) : located;
+        Optional<String> key = isKeyed && found.id() == null ? key(excerpt) : Optional.empty();
+        String keyMember = key.map(
+                        id -> JsonObject.quote(options.fields().name(Field.ID)) + ": " + JsonObject.quote(id))
+                .orElse("");
+        String id = key.orElse(found.id());
+        String text = Objects.requireNonNullElse(found.text(), "");
+        JsonObject object = new JsonObject(line, text, found.start(), found.end(), keyMember, excerpt, row);
         if (found.text() == null) {
-            if (labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))) {
-                objects.takeBetween();
-                Map<Field, String> values = fields.others(found);
-                return new DataRecord(objects.line(), number(), values, "", Optional.empty(), "");
-            }
-            return failed(fields.failure(found), found.id());
+            return labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))
+                    ? new DataRecord(objects.line(), number(row.isPresent()), fields.others(found), "")
+                    : failed(fields.failure(found), id, object);
         }
+
         tell(Field.TEXT, fields.otherText());
         boolean idElsewhere = found.id() == null && fields.otherNames().containsKey(Field.ID);
         boolean others = labelled || !articles.isSeparate() || idElsewhere;
         Map<Field, String> values = others ? fields.others(found) : new EnumMap<>(Field.class);
-        values.put(Field.TEXT, texts.of(found.text(), objects.line()));
-        if (found.id() != null) {
-            values.put(Field.ID, found.id());
+        values.put(Field.TEXT, texts.of(text, objects.line()));
+        if (id != null) {
+            values.put(Field.ID, id);
         }
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
         fields.check(found, values, objects.line());
-        Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
-        if (isPart) {
-            JsonObject object = new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of());
-            partRow = Optional.of(TableRow.of(object));
+        return new DataRecord(objects.line(), number(row.isPresent()), values, "", object);
+    }
+
+    /** Returns the key of a record in its wrapper, unless it only numbers the records. */
+    private Optional<String> key(JsonExcerpt excerpt) {
+        String written = excerpt.before().substring(excerpt.keyStart());
+        return Optional.of(written)
+                .filter(key -> !key.isEmpty() && !options.fields().isAbsent(Field.ID))
+                .map(key ->
+                        JsonSyntax.tree(key.substring(0, key.lastIndexOf(':'))).asText())
+                .filter(key -> !JsonTable.isNumber(key));
+    }
+
+    /** Returns the excerpt of the current piece, which may be a table of several records. */
+    private JsonExcerpt excerpt(String body, boolean holdsSeveral) throws IOException {
+        Layout own = layout(holdsSeveral);
+        return new JsonExcerpt(
+                objects.takeBetween(), body, window.raw(objects.end(), objects.next()), "", own, Place.OTHER);
+    }
+
+    /** Returns the file's layout, which the first piece decides. */
+    private Layout layout(boolean holdsSeveral) throws IOException {
+        if (layout == null) {
+            String name = Decompression.withoutSuffix(options.name()).toLowerCase(Locale.ROOT);
+            boolean namedJson = name.endsWith(".json");
+            boolean namedLines = !namedJson && Format.of(name).equals(Optional.of(Format.JSONL));
+            boolean isLine = !objects.isInArray() && !window.contains("\n", objects.end() - window.start());
+            if (isLine && namedLines) {
+                layout = holdsSeveral ? Layout.WRAPPER_LINES : Layout.RECORD_LINES;
+            } else if (isLine && !holdsSeveral) {
+                layout = namedJson && isOnlyValue() ? Layout.DOCUMENT : Layout.RECORD_LINES;
+            } else {
+                boolean isOnly = !namedLines && (objects.isInArray() || isOnlyValue());
+                layout = isOnly ? Layout.DOCUMENT : Layout.SEQUENCE;
+            }
         }
-        return new DataRecord(objects.line(), number(), values, "", json, "");
+        return layout;
     }
 
-    /** Returns the bytes of an object as a {@link TableRow#source()}, from which a joined article is restored. */
-    private String rowSource(JsonObject object) {
-        Charset charset = charset().canEncode() ? charset() : StandardCharsets.UTF_8;
-        return new String(object.original().getBytes(charset), StandardCharsets.ISO_8859_1);
-    }
-
-    private JsonObject json(String line, JsonFields.Found found, String original) {
-        return new JsonObject(
-                line,
-                found.id(),
-                String.valueOf(found.text()),
-                found.start(),
-                found.end(),
-                objects.takeBetween(),
-                window.raw(objects.end(), objects.next()),
-                line.equals(original) ? List.of() : breaks(original));
-    }
-
-    /** Only for a text that has breaks: scanning every line would take a sixth of the time spent reading JSONL. */
-    private static List<Integer> breaks(String text) {
-        return IntStream.range(0, text.length())
-                .filter(i -> text.charAt(i) == '\n' || text.charAt(i) == '\r')
-                .mapToObj(i -> text.charAt(i) == '\n' ? i : -1 - i)
-                .toList();
+    private boolean isOnlyValue() throws IOException {
+        return mayWait && objects.isLast();
     }
 
     /** Continues with the articles inside the current object. Returns false if it is not a wrapper. */
-    private boolean unwrap(String line, boolean isEmptyPage) {
+    private boolean unwrap(String line, boolean isEmptyPage) throws IOException {
         if (hasText && arrays.isEmpty() && !objects.isInArray()) {
             return false; // a line of JSONL that lacks its text
         }
@@ -265,9 +365,14 @@ public final class JsonReader extends DataReader {
         }
         if (!labelled && !contents.values().isEmpty()) {
             notices.add(
-                    "fields outside the articles are not copied to them",
-                    where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
+                    WRAPPER_FIELDS, where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
         }
+        layout(true);
+        for (DataRecord description : descriptions.reversed()) {
+            description.json().ifPresent(json -> objects.putBack(json.excerpt().text()));
+            elements--;
+        }
+        descriptions.clear();
         objects.open(byteOffsets(line, contents.starts()));
         arrays.addAll(arrays.size() < MAX_NAMES ? contents.arrays() : Set.of());
         fields.forget();
@@ -320,11 +425,6 @@ public final class JsonReader extends DataReader {
         return place(objects.line());
     }
 
-    @Override
-    public Optional<TableRow> row() {
-        return row;
-    }
-
     /** Reports once that a field is read from an alternative name. */
     private void tell(Field field, String name) {
         if (!name.isEmpty() && !name.equals(told.put(field, name))) {
@@ -333,23 +433,39 @@ public final class JsonReader extends DataReader {
     }
 
     /** Returns a record's number: its position in an array, or else its line. */
-    private long number() {
-        return objects.isInArray() || isPart ? ++elements : objects.line();
+    private long number(boolean isInTable) {
+        return objects.isInArray() || isInTable ? ++elements : objects.line();
     }
 
-    private DataRecord failed(String wrong, @Nullable String id) {
+    /** Returns the failed record of a piece that was read. An object keeps its fields. */
+    private DataRecord unusable(String wrong) throws IOException {
+        try {
+            String body = strict.decode(window.bytes(), window.start(), objects.end(), 0);
+            String line = JsonObject.onOneLine(body);
+            fields.parse(line);
+            return failed(wrong, null, new JsonObject(line, "", 0, 0, "", excerpt(body, false), Optional.empty()));
+        } catch (MalformedDataException e) {
+            return broken(wrong, null);
+        }
+    }
+
+    private DataRecord broken(String wrong, @Nullable String id) throws IOException {
+        JsonExcerpt excerpt = excerpt("", false);
+        return failed(
+                wrong,
+                id,
+                new BrokenJson(
+                        excerpt,
+                        window.raw(window.start(), objects.end()),
+                        objects.isComplete(),
+                        IoMessages.leavesRestUnread(wrong)));
+    }
+
+    private DataRecord failed(String wrong, @Nullable String id, JsonRecord source) {
         Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
-        return new DataRecord(objects.line(), number(), values, wrong, Optional.empty(), isPart ? "" : source());
-    }
-
-    /** Returns unreadable input and the bytes before it in Base64. */
-    private String source() {
-        ByteArrayOutputStream source = new ByteArrayOutputStream();
-        source.writeBytes(objects.takeBetween().getBytes(StandardCharsets.UTF_8));
-        source.write(window.bytes(), window.start(), objects.next() - window.start());
-        boolean transcoded = window.input().isTranscoded() && charset().canEncode();
-        byte[] bytes = transcoded ? source.toString(StandardCharsets.UTF_8).getBytes(charset()) : source.toByteArray();
-        return Base64.getEncoder().encodeToString(bytes);
+        boolean isInTable =
+                source instanceof JsonObject object && object.tableRow().isPresent();
+        return new DataRecord(objects.line(), number(isInTable), values, wrong, source);
     }
 
     @Override

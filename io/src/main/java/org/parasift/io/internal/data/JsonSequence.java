@@ -88,6 +88,7 @@ final class JsonSequence {
         window.pass(next());
         line += lineFeeds;
         size = 0;
+        objectSize = 0;
         lineFeeds = 0;
         problem = "";
         head = "";
@@ -205,7 +206,8 @@ final class JsonSequence {
             }
         } catch (JsonProcessingException e) {
             if (hasObjects) {
-                return takeDamaged(elements, elements.describe(e, arrayLine), stalled);
+                takeDamaged(elements, elements.describe(e, arrayLine), stalled);
+                return true;
             }
         }
         closeArray(elements);
@@ -224,20 +226,22 @@ final class JsonSequence {
         pieceLine = line;
     }
 
-    /** Takes what is left of a damaged array. Returns false if it only lacks its closing bracket. */
-    private boolean takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
+    /** Takes what is left of a damaged array. */
+    private void takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
         closeArray(elements);
         if (head.isEmpty()) {
-            // In [{…},{…} the input ends between elements, so nothing is left unread.
+            // In [{…},{…} the input ends between elements.
             if (!passBetween()) {
-                notices.add("unclosed array; the file may be cut off", name);
-                return false;
+                pieceLine = line;
+                problem = "the file ends inside an array, so it may be cut off" + IoMessages.REST_UNREAD;
+                return;
             }
             pieceLine = line;
             // In {…}␊[{…},␊{…}␊{…} Jackson fails in the last line, which is an intact record.
             if (arrayFollowsLines && between.toString().endsWith("\n") && startsWith("{")) {
-                notices.add("unclosed array among JSON Lines; the line may be cut off", name + ":" + arrayLine);
-                return false;
+                pieceLine = arrayLine;
+                problem = "an unclosed array among JSON Lines, so the line may be cut off" + IoMessages.LINE_UNREAD;
+                return;
             }
         }
         // Even among JSON Lines, the later lines of a pretty-printed array may hold nested objects, which are not
@@ -248,7 +252,6 @@ final class JsonSequence {
             takeLine();
             problem = error + IoMessages.LINE_UNREAD;
         }
-        return true;
     }
 
     private void closeArray(JsonTokens elements) throws IOException {
@@ -261,7 +264,7 @@ final class JsonSequence {
         while (has(1)) {
             byte first = window.bytes()[window.start()];
             if (JsonTokens.isBlank(first) || first == ',') {
-                pass(1);
+                passBlanks();
             } else if (startsWith(BYTE_ORDER_MARK)) {
                 pass(BYTE_ORDER_MARK.length());
             } else if (startsWith("#") || startsWith("//") || startsWith("```")) {
@@ -276,6 +279,22 @@ final class JsonSequence {
             }
         }
         return false;
+    }
+
+    /** Passes the whitespace and commas that have arrived. Beyond the record limit, they are no longer kept. */
+    private void passBlanks() {
+        int count = 1;
+        for (byte[] bytes = window.bytes(); count < window.size(); count++) {
+            byte next = bytes[window.start() + count];
+            if (!JsonTokens.isBlank(next) && next != ',') {
+                break;
+            }
+        }
+        int kept = between.length();
+        pass(count);
+        if (kept > largest) {
+            between.setLength(kept);
+        }
     }
 
     private boolean startsWith(String prefix) throws IOException {
@@ -311,8 +330,7 @@ final class JsonSequence {
         while (window.size() <= largest && !window.ended() && !stalled.getAsBoolean() && window.fill()) {}
         if (head.isEmpty() && window.ended() && window.size() <= largest) {
             size = window.size();
-        } else {
-            between.setLength(0);
+            objectSize = size;
         }
         problem = error + IoMessages.REST_UNREAD;
         ended = true;
@@ -327,6 +345,7 @@ final class JsonSequence {
         if (count > largest || !head.isEmpty()) {
             drop(size);
             size = 0;
+            objectSize = 0;
             lineFeeds = 0;
             problem = RecordOptions.tooLarge(largest);
         }
@@ -357,7 +376,6 @@ final class JsonSequence {
             int length = Math.min(window.size(), OversizedObject.HEAD);
             head = new String(window.bytes(), window.start(), length, StandardCharsets.UTF_8);
         }
-        between.setLength(0);
         line += lineFeeds(0, count);
         window.pass(window.start() + count);
     }
@@ -396,6 +414,33 @@ final class JsonSequence {
     /** Returns whether the piece is part of an array or a wrapper. */
     boolean isInArray() {
         return isInArray;
+    }
+
+    /** Returns whether the window has all bytes of the piece. */
+    boolean isComplete() {
+        return head.isEmpty() && (!ended || size > 0);
+    }
+
+    /** Returns whether the piece is part of a wrapper. */
+    boolean isInWrapper() {
+        return !wrappers.isEmpty();
+    }
+
+    /** Returns whether only whitespace follows the piece. It waits for the input that shows this. */
+    boolean isLast() throws IOException {
+        int at = size;
+        while (!ended
+                && at - size <= largest
+                && has(at + 1)
+                && JsonTokens.isBlank(window.bytes()[window.start() + at])) {
+            at++;
+        }
+        return ended || !has(at + 1);
+    }
+
+    /** Keeps text that turned out to be no record, before the text that has been passed since. */
+    void putBack(String text) {
+        between.insert(0, text);
     }
 
     /** Returns the end of the object. */

@@ -49,7 +49,8 @@ public final class JsonSyntax {
                 .configure(JsonParser.Feature.ALLOW_YAML_COMMENTS, comments);
     }
 
-    static JsonNode tree(String object) {
+    /** Parses a value. */
+    public static JsonNode tree(String object) {
         try (JsonParser parser = parser(object)) {
             parser.nextToken();
             return JsonTrees.read(parser, () -> JsonTrees.mapper().reader());

@@ -35,7 +35,7 @@ final class LabelStudioReader extends DataReader {
     private final Set<String> controls = new TreeSet<>();
 
     private final Map<Field, String> names = new EnumMap<>(Field.class);
-    private final RowSampler sampler = new RowSampler(articles, names, this::readEntry, () -> false);
+    private final RowSampler sampler = new RowSampler(articles, names, this::read, () -> false);
     private boolean hasRegions;
     private long number;
 
@@ -67,11 +67,6 @@ final class LabelStudioReader extends DataReader {
     @Override
     public @Nullable DataRecord next() throws IOException {
         return sampler.next();
-    }
-
-    private RowSampler.@Nullable Entry readEntry() throws IOException {
-        DataRecord record = read();
-        return record == null ? null : new RowSampler.Entry(record, Optional.empty());
     }
 
     private @Nullable DataRecord read() throws IOException {
@@ -234,6 +229,6 @@ final class LabelStudioReader extends DataReader {
     }
 
     private DataRecord record(Map<Field, String> values, String wrong) {
-        return new DataRecord(tasks.line(), ++number, values, wrong, Optional.empty(), "");
+        return new DataRecord(tasks.line(), ++number, values, wrong);
     }
 }

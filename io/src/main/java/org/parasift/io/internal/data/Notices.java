@@ -43,6 +43,11 @@ public final class Notices implements Serializable {
         add(cause + ", skipped" + hint, place);
     }
 
+    /** Removes a warning that turned out not to apply. */
+    public void retract(String kind) {
+        byKind.remove(kind);
+    }
+
     /** {@return the number of skipped records by cause} */
     public Map<String, Long> skipped() {
         return Collections.unmodifiableMap(skipped);

@@ -32,10 +32,10 @@ record PageIdentity(Map<String, Long> hashes) {
     private static final Pattern FRAGMENT = Pattern.compile("#(?![/!]).*");
 
     /** Reads the columns of a row, or the members of an object and its metadata. */
-    static PageIdentity of(Optional<TableRow> row, Optional<JsonObject> json) {
+    static PageIdentity of(DataRecord record) {
         PageIdentity page = new PageIdentity(new TreeMap<>());
-        json.or(() -> row.flatMap(TableRow::json))
-                .ifPresentOrElse(page::addMembers, () -> row.ifPresent(page::addCells));
+        record.json()
+                .ifPresentOrElse(page::addMembers, () -> record.row().ifPresent(page::addCells));
         return page;
     }
 

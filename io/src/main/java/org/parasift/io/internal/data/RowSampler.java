@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,23 +18,14 @@ final class RowSampler {
     private final ArticleFields articles;
     private final Map<Field, String> names;
     private final BooleanSupplier isIdle;
-    private final Deque<Entry> ahead = new ArrayDeque<>();
+    private final Deque<DataRecord> ahead = new ArrayDeque<>();
     private Source source;
-    private Optional<TableRow> row = Optional.empty();
+
     private boolean begun;
 
     interface Source {
         @Nullable
-        Entry read() throws IOException;
-    }
-
-    record Entry(DataRecord record, Optional<TableRow> row) {
-        long size() {
-            return row.map(TableRow::size)
-                    .or(() -> record.json().map(json -> (long) json.line().length()))
-                    .orElseGet(() -> (long) record.source().length()
-                            + record.text(Field.TEXT).length());
-        }
+        DataRecord read() throws IOException;
     }
 
     /**
@@ -53,39 +43,33 @@ final class RowSampler {
 
     @Nullable
     DataRecord next() throws IOException {
-        Entry entry = ahead.isEmpty() ? examine(source.read()) : ahead.remove();
-        if (entry == null) {
+        DataRecord record = ahead.isEmpty() ? examine(source.read()) : ahead.remove();
+        if (record == null) {
             return null;
         }
         if (!begun && articles.isSampling()) {
             begun = true;
-            readAhead(entry.size());
+            readAhead(record.size());
         }
-        row = entry.row;
-        return articles.place(entry.record, entry.row);
+        return articles.place(record);
     }
 
-    /** Returns the row of the record last returned. */
-    Optional<TableRow> row() {
-        return row;
-    }
-
-    private @Nullable Entry examine(@Nullable Entry entry) {
-        if (entry == null) {
+    private @Nullable DataRecord examine(@Nullable DataRecord record) {
+        if (record == null) {
             articles.end();
         } else {
-            articles.see(names, entry.record, entry.row);
+            articles.see(names, record);
         }
-        return entry;
+        return record;
     }
 
     private void readAhead(long held) {
         long chars = held;
         while (articles.isPending() || (articles.isSampling() && hasRoom(chars) && mayWait())) {
-            Entry entry = examine(readDeferringErrors());
-            if (entry != null) {
-                ahead.add(entry);
-                chars += entry.size();
+            DataRecord record = examine(readDeferringErrors());
+            if (record != null) {
+                ahead.add(record);
+                chars += record.size();
             }
             if (chars > HELD && articles.isPending()) {
                 articles.closeSample();
@@ -103,13 +87,13 @@ final class RowSampler {
     }
 
     /** Treats an error as the end of the file, and throws it after the records before it. */
-    private @Nullable Entry readDeferringErrors() {
+    private @Nullable DataRecord readDeferringErrors() {
         try {
-            Entry entry = source.read();
-            if (entry == null) {
+            DataRecord record = source.read();
+            if (record == null) {
                 source = () -> null;
             }
-            return entry;
+            return record;
         } catch (IOException | MalformedDataException e) {
             source = () -> {
                 throw e;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.RowSampler.Entry;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
@@ -36,11 +36,10 @@ public final class TableReader extends DataReader {
     private int width;
     private int shift;
 
-    /** The text column of the current row, without {@link #shift}. */
-    private int textColumn;
-
-    /** The bytes since the last record, as ISO 8859-1. */
+    /** The lines since the last record, and where the headers among them end. */
     private final StringBuilder skipped = new StringBuilder();
+
+    private final List<Integer> headerEnds = new ArrayList<>();
 
     private TableRow.Header layout;
     private final RowSampler sampler;
@@ -68,7 +67,8 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = header.firstRow().isPresent() ? width : named(header.names());
-        skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "").append(window.raw(0, window.start()));
+        skipped.append(window.input().isMarked() ? "\uFEFF" : "");
+        skip(Arrays.copyOf(window.bytes(), window.start()), header.firstRow().isEmpty());
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
@@ -108,32 +108,29 @@ public final class TableReader extends DataReader {
     }
 
     @Override
-    public Optional<TableRow> row() {
-        return sampler.row();
-    }
-
-    @Override
     public Optional<TableRow.Header> header() {
         return Optional.of(layout);
     }
 
     @Override
     public String rest() {
-        return new String(skipped.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return skipped.toString();
     }
 
-    private @Nullable Entry read() throws IOException {
+    private @Nullable DataRecord read() throws IOException {
         for (DelimitedRow row = nextRow(); row != null; row = nextRow()) {
             if (blankLines > 0 && (row.isOversized() || !isEmpty(row))) {
                 waiting = row;
-                return blankEntry(layout, ++number, line - blankLines--);
+                return blankRow(layout, ++number, line - blankLines--);
             }
             long begin = line;
             line += row.lines();
             if (row.isOversized()) {
-                return oversized(row, begin);
+                // Its leading values keep its place in a table.
+                return record(row, begin, RecordOptions.tooLarge(options.largest()), row.count());
             }
-            if (isHeader(row)) {
+            boolean isHeader = isHeader(row);
+            if (isHeader) {
                 notices.add(TableColumns.REPEATED_HEADER, place(begin));
             } else if (blankRows && width == 1 && isEmpty(row)) {
                 blankLines += row.lines();
@@ -147,10 +144,33 @@ public final class TableReader extends DataReader {
                         : record(row, begin, wrong, row.count() - 1);
             }
             if (skipped.length() <= options.largest()) {
-                skipped.append(row.source());
+                skip(row.bytes(), isHeader);
             }
         }
         return null;
+    }
+
+    /** Keeps lines that are not records for the excerpt of the next one. */
+    private void skip(byte[] lines, boolean endsWithHeader) {
+        int start = skipped.length();
+        skipped.append(new String(lines, StandardCharsets.UTF_8));
+        if (endsWithHeader) {
+            int end = skipped.length();
+            while (end > start && "\r\n".indexOf(skipped.charAt(end - 1)) >= 0) {
+                end--;
+            }
+            headerEnds.add(end);
+        }
+    }
+
+    /** Returns the excerpt of a row, which is null if it is oversized. */
+    private RowExcerpt excerpt(@Nullable DelimitedRow row) {
+        RowExcerpt.Gap before = skipped.isEmpty()
+                ? RowExcerpt.Gap.NONE
+                : new RowExcerpt.Gap(skipped.toString(), List.copyOf(headerEnds));
+        skipped.setLength(0);
+        headerEnds.clear();
+        return new RowExcerpt(before, row, layout.separator());
     }
 
     private @Nullable DelimitedRow nextRow() throws IOException {
@@ -225,27 +245,12 @@ public final class TableReader extends DataReader {
         return row.text(0).matches("[0-9]+") && (header.separator() == '\t' || row.isQuoted(0));
     }
 
-    /** Returns the failed record of an oversized row. Its leading values keep its place in a table. */
-    private Entry oversized(DelimitedRow row, long begin) {
-        // The row has no source, so the skipped bytes, which may be the header, are restored with the next one.
-        TableRow leading = TableRow.ofWritten(layout, cells(row, width), "");
-        return new Entry(
-                parse(row, begin, RecordOptions.tooLarge(options.largest()), row.count()), Optional.of(leading));
-    }
-
     /** Returns the record of a row. Only the given number of leading values is reliable. */
-    private Entry record(DelimitedRow row, long begin, String reason, int whole) {
-        DataRecord record = parse(row, begin, reason, whole);
-        TableRow all = allColumns(row, record.wrong().isEmpty());
-        skipped.setLength(0);
-        return new Entry(record, Optional.of(all));
-    }
-
-    private DataRecord parse(DelimitedRow row, long begin, String reason, int whole) {
+    private DataRecord record(DelimitedRow row, long begin, String reason, int whole) {
         number++;
         List<String> errors = new ArrayList<>();
         IntFunction<String> cells = column -> column + shift < whole ? row.text(column + shift) : "";
-        textColumn = columns.text(cells);
+        int textColumn = columns.text(cells);
         int text = textColumn + shift;
         boolean escaped = header.separator() == '\t' && text < whole && !row.isQuoted(text);
         Map<Field, String> values = columns.values(
@@ -264,49 +269,20 @@ public final class TableReader extends DataReader {
         if (wrong.isEmpty()) {
             columns.check(values, cells, begin);
         }
-        Optional<JsonObject> object =
-                options.columns() && wrong.isEmpty() ? Optional.of(object(row, values)) : Optional.empty();
-        return new DataRecord(begin, number, values, wrong, object, "");
+        List<String> written = cells(row, wrong.isEmpty() || row.isOversized() ? width : row.count(), !wrong.isEmpty());
+        RowExcerpt excerpt = excerpt(row.isOversized() ? null : row);
+        return new DataRecord(
+                begin, number, values, wrong, TableRow.ofWritten(layout.withText(text), written, excerpt));
     }
 
-    /** Returns so many cells of a row, with empty ones for those that it lacks. */
-    private static List<String> cells(DelimitedRow row, int count) {
+    /** Returns so many cells of a row. Those that it lacks are empty, and so are those that fail it because they are not text. */
+    private List<String> cells(DelimitedRow row, int count, boolean hasFailed) {
+        boolean checks = hasFailed && !options.lenient();
         List<String> cells = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            cells.add(i < row.count() ? row.cell(i) : "");
+            cells.add(i < row.count() && (!checks || row.isText(i)) ? row.cell(i) : "");
         }
         return cells;
-    }
-
-    private TableRow allColumns(DelimitedRow row, boolean valid) {
-        String source = skipped.isEmpty() ? row.source() : skipped + row.source();
-        if (window.input().isTranscoded() && charset().canEncode()) {
-            String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-            source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);
-        }
-        return TableRow.ofWritten(layout.withText(textColumn + shift), cells(row, valid ? width : row.count()), source);
-    }
-
-    /** Returns the named columns of a row. */
-    private JsonObject object(DelimitedRow row, Map<Field, String> values) {
-        StringBuilder json = new StringBuilder("{");
-        int textStart = 0;
-        int textEnd = 0;
-        List<String> names = header.firstRow().isPresent() ? layout.selectors() : header.names();
-        for (int i = 0; i < names.size(); i++) {
-            if (!names.get(i).isBlank() && i + shift < row.count()) {
-                json.append(json.length() == 1 ? "" : ", ")
-                        .append(JsonObject.quote(names.get(i).strip()))
-                        .append(": ");
-                boolean text = has(Field.TEXT) && i == textColumn;
-                textStart = text ? json.length() : textStart;
-                json.append(JsonObject.quote(value(row, i + shift)));
-                textEnd = text ? json.length() : textEnd;
-            }
-        }
-        String text = values.getOrDefault(Field.TEXT, "");
-        return new JsonObject(
-                json.append('}').toString(), values.get(Field.ID), text, textStart, textEnd, "", "", List.of());
     }
 
     private String value(DelimitedRow row, int index) {

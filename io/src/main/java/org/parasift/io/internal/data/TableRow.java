@@ -1,9 +1,6 @@
 package org.parasift.io.internal.data;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,24 +13,17 @@ import java.util.stream.IntStream;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
- * All columns of an input row, so that writers can pass them through.
+ * A row of a table, with all its columns.
  *
  * @param header the table's header
  * @param cells the values; a malformed row may have more or fewer than the header
  * @param written the cells as they are in a CSV or TSV file, with any {@linkplain FormulaEscape escape}; empty for other input
  * @param literals the values as JSON if the input has types; otherwise empty
- * @param source the bytes of the row and of everything since the previous row, as ISO 8859-1; empty if unavailable
- * @param position the index of the row in its file if rows are grouped into articles; otherwise -1
- * @param json the object, if the row was made from one
+ * @param excerpt the row's part of a CSV or TSV file
  */
 public record TableRow(
-        Header header,
-        List<String> cells,
-        List<String> written,
-        List<String> literals,
-        String source,
-        long position,
-        Optional<JsonObject> json) {
+        Header header, List<String> cells, List<String> written, List<String> literals, Optional<RowExcerpt> excerpt)
+        implements SourceRecord {
     /** Copies the values. */
     public TableRow {
         cells = List.copyOf(cells);
@@ -41,27 +31,18 @@ public record TableRow(
         literals = List.copyOf(literals);
     }
 
-    TableRow(Header header, List<String> cells, List<String> literals, String source) {
-        this(header, cells, List.of(), literals, source, -1, Optional.empty());
+    /** Creates a row that is not from a CSV or TSV file. */
+    public TableRow(Header header, List<String> cells, List<String> literals) {
+        this(header, cells, List.of(), literals, Optional.empty());
     }
 
     /** Creates a row from the cells of a CSV or TSV file. */
-    static TableRow ofWritten(Header header, List<String> written, String source) {
+    static TableRow ofWritten(Header header, List<String> written, RowExcerpt excerpt) {
         List<String> cells = new ArrayList<>(written.size());
         for (String cell : written) {
             cells.add(FormulaEscape.unescape(cell));
         }
-        return new TableRow(header, cells, written, List.of(), source, -1, Optional.empty());
-    }
-
-    /** Returns a copy with another {@link #source()}. */
-    public TableRow withSource(String bytes) {
-        return new TableRow(header, cells, written, literals, bytes, position, json);
-    }
-
-    /** Returns a copy with another {@link #position()}. */
-    public TableRow at(long index) {
-        return new TableRow(header, cells, written, literals, source, index, json);
+        return new TableRow(header, cells, written, List.of(), Optional.of(excerpt));
     }
 
     /**
@@ -125,49 +106,30 @@ public record TableRow(
     public static TableRow of(Map<String, String> values) {
         List<String> names = List.copyOf(values.keySet());
         return new TableRow(
-                new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of(), "");
+                new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of());
     }
 
-    /** Creates a row from the top-level members of an object. A nested text moves to a column of its own. */
-    public static TableRow of(JsonObject object) {
-        List<String> names = new ArrayList<>();
-        List<String> cells = new ArrayList<>();
-        List<String> literals = new ArrayList<>();
-        int text = -1;
-        try (JsonParser parser = JsonSyntax.parser(object.line())) {
-            parser.nextToken();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                names.add(parser.currentName());
-                JsonToken value = parser.nextToken();
-                int start = (int) parser.currentTokenLocation().getCharOffset();
-                String token = parser.skipChildren().getText();
-                boolean string = value == JsonToken.VALUE_STRING;
-                String literal = string || value.isStructStart()
-                        ? object.line()
-                                .substring(start, (int) parser.currentLocation().getCharOffset())
-                        : token;
-                text = start == object.start() ? cells.size() : text;
-                if (start < object.start() && object.end() <= start + literal.length()) {
-                    literal = literal.substring(0, object.start() - start) + "null"
-                            + literal.substring(object.end() - start);
-                }
-                literals.add(literal);
-                cells.add(string ? token : value == JsonToken.VALUE_NULL ? "" : literal);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        if (text < 0) {
-            text = names.size();
-            names.add("text");
-            cells.add(object.text());
-            literals.add(JsonObject.quote(object.text()));
-        }
-        return new TableRow(
-                new Header(names, text, ',', "\n", ""), cells, List.of(), literals, "", -1, Optional.of(object));
+    @Override
+    public boolean isComplete() {
+        return excerpt.map(RowExcerpt::hasRow).orElse(true);
     }
 
-    /** {@return the total length of the values and their separators} */
+    @Override
+    public TableRow asRow() {
+        return this;
+    }
+
+    @Override
+    public String text() {
+        return header.text() < 0 ? "" : cell(header.text());
+    }
+
+    @Override
+    public byte[] bytes(Charset charset) {
+        return excerpt.map(own -> own.bytes(charset)).orElse(new byte[0]);
+    }
+
+    @Override
     public long size() {
         long size = 0;
         for (String cell : cells) {

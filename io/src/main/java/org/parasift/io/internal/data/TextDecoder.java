@@ -178,6 +178,11 @@ public final class TextDecoder {
         return source.isPresent();
     }
 
+    /** Returns whether bytes are valid UTF-8 without NUL. */
+    static boolean isText(byte[] bytes) {
+        return firstMalformed(bytes, 0, bytes.length) < 0;
+    }
+
     /** Returns the index of the first NUL or invalid UTF-8 byte, or -1. */
     private static int firstMalformed(byte[] bytes, int from, int to) {
         ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);

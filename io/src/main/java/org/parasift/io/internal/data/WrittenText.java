@@ -49,13 +49,23 @@ public record WrittenText(RecordOptions options, Notices notices) {
         return text.isEmpty() ? value : text;
     }
 
+    /** Returns whether an unquoted TSV value writes its line breaks as escapes. */
+    static boolean hasEscapedLineBreak(String value) {
+        return value.contains("\\n") && LINE_END.matcher(value).find();
+    }
+
+    /** Returns whether such a value has no other escapes. */
+    static boolean hasLiteralBackslash(String value) {
+        return LITERAL_BACKSLASH.matcher(value.replace("\\\\", "/")).find();
+    }
+
     /** Converts an unquoted TSV value. */
     String ofTabs(String value, long line) {
-        if (value.indexOf("\\n") < 0 || !LINE_END.matcher(value).find()) {
+        if (!hasEscapedLineBreak(value)) {
             return of(value, line);
         }
         notices.add("\\n in a text was read as a line break", options.place(line));
-        if (LITERAL_BACKSLASH.matcher(value.replace("\\\\", "/")).find()) {
+        if (hasLiteralBackslash(value)) {
             return of(LINE_END.matcher(value).replaceAll("\n"), line);
         }
         StringBuilder text = new StringBuilder(value.length());

@@ -85,7 +85,7 @@ record DocumentFields(String id, Origin origin) {
 
     private Map<String, String> siteFields(Optional<JsonNode> json, Map<String, String> members) {
         Map<String, String> fields = new LinkedHashMap<>(members);
-        if (json.isPresent() && origin.rows().isEmpty() && NestedFields.isFlat(json.get())) {
+        if (json.isPresent() && NestedFields.isFlat(json.get())) {
             return fields;
         }
         origin.json().ifPresent(object -> NestedFields.add(json.orElseThrow(), object.path(), fields));
@@ -95,8 +95,7 @@ record DocumentFields(String id, Origin origin) {
 
     /** Returns the name of the text's column, which is a path if the record was flattened. */
     private String textName() {
-        return origin.rows().stream()
-                .findFirst()
+        return origin.row()
                 .map(TableRow::header)
                 .filter(header -> header.text() >= 0)
                 .map(header -> header.names().get(header.text()))
@@ -114,7 +113,7 @@ record DocumentFields(String id, Origin origin) {
                         member.getValue().isTextual() || member.getValue().isNumber())
                 .forEach(
                         member -> members.put(member.getKey(), member.getValue().asText())));
-        origin.rows().stream().findFirst().ifPresent(row -> {
+        origin.row().ifPresent(row -> {
             for (int i = 0; i < row.header().names().size(); i++) {
                 members.putIfAbsent(row.header().names().get(i), row.cell(i));
             }

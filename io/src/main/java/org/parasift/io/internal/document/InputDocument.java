@@ -1,5 +1,6 @@
 package org.parasift.io.internal.document;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -8,8 +9,8 @@ import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.cleaning.CleaningResult;
+import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -18,6 +19,9 @@ import org.parasift.text.ParagraphSplitter;
 public sealed interface InputDocument {
     /** {@return the record's name in every output} */
     String id();
+
+    /** {@return where the record comes from} */
+    Origin origin();
 
     /**
      * Creates a record from a text.
@@ -122,6 +126,16 @@ public sealed interface InputDocument {
                     .orElseGet(CleaningResult.of(result)::textWithKeptFields);
         }
 
+        /** Returns the failure of this article, with the source that writers pass through. */
+        public Failed failed(String reason) {
+            boolean isUsualLine =
+                    origin.format() == Format.LINES && origin.line().isEmpty();
+            return new Failed(
+                    id,
+                    reason,
+                    isUsualLine ? origin.withBytes((article.text() + "\n").getBytes(StandardCharsets.UTF_8)) : origin);
+        }
+
         private DocumentFields lookup() {
             return new DocumentFields(id, origin);
         }
@@ -132,23 +146,12 @@ public sealed interface InputDocument {
      *
      * @param id the best available name
      * @param reason the cause, with the file name and the line or byte
-     * @param source the record's bytes in Base64 if it is one line of a file; otherwise empty
-     * @param rows the record's table rows, if they could be split
+     * @param origin as much of the record as could be read
      */
-    record Failed(String id, String reason, String source, List<TableRow> rows) implements InputDocument {
-        /** Copies the rows. */
-        public Failed {
-            rows = List.copyOf(rows);
-        }
-
-        /** Creates a failure without table rows. */
-        public Failed(String id, String reason, String source) {
-            this(id, reason, source, List.of());
-        }
-
+    record Failed(String id, String reason, Origin origin) implements InputDocument {
         /** Creates a failure without its source. */
         public Failed(String id, String reason) {
-            this(id, reason, "");
+            this(id, reason, Origin.NONE);
         }
     }
 }

@@ -1,11 +1,16 @@
 package org.parasift.io.internal.document;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
@@ -22,13 +27,12 @@ import org.parasift.text.Article;
  * @param format the file's format
  * @param byteOrderMark whether the file starts with one; it is not part of the article
  * @param encoding the charset that reproduces the file's bytes; empty for UTF-8
- * @param json the record's JSON object, if it is one
- * @param rows the record's table rows, in file order
- * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
+ * @param records the article's table rows or JSON objects, in file order
+ * @param paragraphs what each of them is in the article; empty unless they are its paragraphs
  * @param page the markup and metadata, if the article is the text of a web page, is from an HTML, Word or RTF
  *     press export, or is from a text export and has subheadings
  * @param structure the structure, if the article is the text of HTML that was read for Markdown
- * @param line for {@link Format#LINES}, the line's bytes in Base64, unless they are its text and a line feed in UTF-8
+ * @param line the bytes of a line or of a text file's article in Base64, unless they follow from its text
  */
 public record Origin(
         String file,
@@ -36,33 +40,37 @@ public record Origin(
         Format format,
         boolean byteOrderMark,
         String encoding,
-        Optional<JsonObject> json,
-        List<TableRow> rows,
-        List<Integer> paragraphs,
+        List<SourceRecord> records,
+        List<ParagraphRow> paragraphs,
         Optional<WebPage> page,
         Optional<Outline> structure,
         String line) {
+    /** The origin of a failure that has no record. */
+    public static final Origin NONE = new Origin("", "", Format.TEXT, false, "");
+
+    /**
+     * A record that is a paragraph.
+     *
+     * @param index the index of the paragraph, or -1 for a blank one
+     * @param position the index of the record among the paragraph rows of its file
+     * @param restored the record that {@code restore} writes in its turn, which is another one if articles are interleaved
+     */
+    public record ParagraphRow(int index, long position, SourceRecord restored) {}
+
     /** Copies the lists. */
     public Origin {
-        rows = List.copyOf(rows);
+        records = List.copyOf(records);
         paragraphs = List.copyOf(paragraphs);
     }
 
-    /** Creates the origin of an article that is not from a table or a web page. */
-    public Origin(
-            String file,
-            String folder,
-            Format format,
-            boolean byteOrderMark,
-            String encoding,
-            Optional<JsonObject> json) {
+    /** Creates the origin of an article that is only a text. */
+    public Origin(String file, String folder, Format format, boolean byteOrderMark, String encoding) {
         this(
                 file,
                 folder,
                 format,
                 byteOrderMark,
                 encoding,
-                json,
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -70,14 +78,54 @@ public record Origin(
                 "");
     }
 
-    /** Returns a copy with these table rows and the paragraph index of each. */
-    public Origin withRows(List<TableRow> newRows, List<Integer> indices) {
-        return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices, page, structure, line);
+    /** Returns a copy with one record. */
+    public Origin withRecord(SourceRecord record) {
+        return withRecords(List.of(record), List.of());
+    }
+
+    /** Returns a copy with these records and, if they are paragraphs, the place of each. */
+    public Origin withRecords(List<SourceRecord> all, List<ParagraphRow> places) {
+        return new Origin(file, folder, format, byteOrderMark, encoding, all, places, page, structure, line);
+    }
+
+    /** Returns a copy with the bytes of a text that is not a row or an object. */
+    public Origin withBytes(byte[] bytes) {
+        String encoded = Base64.getEncoder().encodeToString(bytes);
+        return new Origin(file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, encoded);
     }
 
     /** Returns a copy with this subfolder, which has a slash after each name. */
     public Origin in(String where) {
-        return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page, structure, line);
+        return new Origin(file, where, format, byteOrderMark, encoding, records, paragraphs, page, structure, line);
+    }
+
+    /** Returns the first record, which describes the article. */
+    public Optional<SourceRecord> first() {
+        return records.isEmpty() ? Optional.empty() : Optional.of(records.getFirst());
+    }
+
+    /** Returns the first record if it is a JSON object. */
+    public Optional<JsonObject> json() {
+        return first().filter(JsonObject.class::isInstance).map(JsonObject.class::cast);
+    }
+
+    /** Returns the first record if it is a table row. */
+    public Optional<TableRow> row() {
+        return first().filter(TableRow.class::isInstance).map(TableRow.class::cast);
+    }
+
+    /** Returns the charset of the file. */
+    public Charset charset() {
+        return encoding.isEmpty() ? StandardCharsets.UTF_8 : Charsets.withControls(Charset.forName(encoding));
+    }
+
+    /** Estimates the number of chars that the records hold. */
+    public long size() {
+        long size = line.length();
+        for (SourceRecord record : records) {
+            size += record.size();
+        }
+        return size;
     }
 
     /** Returns a copy with the markup and structure of a page that has already been parsed. */
@@ -106,12 +154,13 @@ public record Origin(
         boolean isPlain = article.subheadings().isEmpty() && article.omitted().equals(OmittedLines.NONE);
         return isPlain
                 ? this
-                : withExported(ExportedPage.of(id, text, rows.get(0), article.subheadings(), article.omitted()));
+                : withExported(ExportedPage.of(
+                        id, text, records.getFirst().asRow(), article.subheadings(), article.omitted()));
     }
 
     /** Attaches a page with only the paragraphs and the header of an exported article. */
     Origin withExportedPage(String id, String text) {
-        return withExported(ExportedPage.of(id, text, rows.get(0), Set.of(), OmittedLines.NONE));
+        return withExported(ExportedPage.of(id, text, records.getFirst().asRow(), Set.of(), OmittedLines.NONE));
     }
 
     private Origin withExported(WebPage exported) {
@@ -119,8 +168,7 @@ public record Origin(
     }
 
     private Origin with(Optional<WebPage> newPage, Optional<Outline> outline) {
-        return new Origin(
-                file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, newPage, outline, line);
+        return new Origin(file, folder, format, byteOrderMark, encoding, records, paragraphs, newPage, outline, line);
     }
 
     /**
@@ -134,8 +182,8 @@ public record Origin(
     boolean isExport() {
         return isHtmlExport()
                 || ((format == Format.TEXT || format == Format.DOCX)
-                        && rows.size() == 1
-                        && rows.get(0).header().names().equals(PressArticle.COLUMNS));
+                        && row().filter(row -> row.header().names().equals(PressArticle.COLUMNS))
+                                .isPresent());
     }
 
     boolean hasPageOf(Article article) {
@@ -144,14 +192,11 @@ public record Origin(
 
     /** A web page has no row, but each article of an export has one. */
     boolean isHtmlExport() {
-        return (format == Format.HTML || format == Format.MHTML) && rows.size() == 1;
+        return (format == Format.HTML || format == Format.MHTML) && records.size() == 1;
     }
 
     /** {@return the record's text field before any markup was removed, or an empty string if it has none} */
     public String value() {
-        int column = rows.size() == 1 ? rows.get(0).header().text() : -1;
-        return column >= 0
-                ? rows.get(0).cell(column)
-                : json.map(JsonObject::text).orElse("");
+        return records.size() == 1 ? records.getFirst().text() : "";
     }
 }

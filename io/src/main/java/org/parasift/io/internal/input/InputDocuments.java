@@ -28,6 +28,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
@@ -50,10 +51,13 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private final Deque<FolderFiles.Entry> sources;
     private final ReadSettings options;
     private final Opener files;
+    private final boolean isOneFile;
     private FolderFiles.Entry source = new FolderFiles.Entry("", "");
     private @Nullable DocumentReader reader;
     private @Nullable InputDocument ahead;
     private String blank = "";
+    private boolean keepsFilesApart;
+    private boolean waitsForPipes;
     private long replaced;
     private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
@@ -87,6 +91,9 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         this.sources = new ArrayDeque<>(sources);
         this.options = options;
         this.files = files;
+        this.isOneFile = sources.size() == 1
+                && (localNames.isEmpty()
+                        || localNames.contains(sources.getFirst().name()));
     }
 
     /** Lists one file or folder, which must exist. A file named {@value #STANDARD_INPUT} is a file. */
@@ -210,6 +217,23 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         return this;
     }
 
+    /** Sets whether the text after a file's last record is dropped, instead of preceding the first record of the next file. */
+    public InputDocuments keepingFilesApart(boolean apart) {
+        keepsFilesApart = apart;
+        return this;
+    }
+
+    /** Sets whether readers wait for a pipe as for a file, because its writer expects no answer before its end. */
+    public InputDocuments waitingForPipes(boolean waits) {
+        waitsForPipes = waits;
+        return this;
+    }
+
+    /** Returns whether the input is one file or stream, as opposed to a folder or several inputs. */
+    public boolean isOneFile() {
+        return isOneFile;
+    }
+
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
     public boolean hasExportAhead() {
         return ExportScan.anyAmong(sources, options);
@@ -249,10 +273,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             } else {
                 texts.add(next);
             }
-            return next instanceof InputDocument.Text text && !source.folder().isEmpty()
-                    ? new InputDocument.Text(
-                            text.id(), text.article(), text.origin().in(source.folder()))
-                    : next;
+            return next == null || source.folder().isEmpty() ? next : inFolder(next);
         } catch (InvalidInputException | IOException e) {
             return failed(e);
         } catch (MalformedDataException e) {
@@ -260,6 +281,14 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         } catch (UncheckedIOException e) {
             return failed(Objects.requireNonNull(e.getCause()));
         }
+    }
+
+    private InputDocument inFolder(InputDocument document) {
+        Origin origin = document.origin().in(source.folder());
+        return switch (document) {
+            case InputDocument.Text text -> new InputDocument.Text(text.id(), text.article(), origin);
+            case InputDocument.Failed failure -> new InputDocument.Failed(failure.id(), failure.reason(), origin);
+        };
     }
 
     private InputDocument failed(Exception cause) {
@@ -299,7 +328,12 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
                 columns = ColumnChooser.ofLibrary(localNames, options, notices);
             }
             ColumnSelector.Selection input = columns.select(name, share.counted(raw, name), options);
-            return DocumentReaders.open(input.bytes(), source, input.options(), blank, share.mayBlock(name));
+            return DocumentReaders.open(
+                    input.bytes(),
+                    source,
+                    input.options(),
+                    keepsFilesApart ? "" : blank,
+                    share.mayBlock(name) && !waitsForPipes);
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;

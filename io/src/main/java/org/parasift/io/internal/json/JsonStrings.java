@@ -2,6 +2,7 @@ package org.parasift.io.internal.json;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
@@ -11,6 +12,8 @@ public final class JsonStrings {
     private static final String[] ESCAPES = IntStream.rangeClosed(0, '\\')
             .mapToObj(c -> new String(JsonStringEncoder.getInstance().quoteAsString(Character.toString(c))))
             .toArray(String[]::new);
+
+    private static final char LAST_ASCII = 0x7F;
 
     private JsonStrings() {}
 
@@ -32,6 +35,38 @@ public final class JsonStrings {
             length = needed;
         }
         return new String(json, 0, length);
+    }
+
+    /** Quotes a text with the optional escapes of another string: those of slashes, and of everything beyond ASCII. */
+    public static String quoteLike(String text, String literal) {
+        String quoted = literal.contains("\\/") && !literal.contains("\\\\/")
+                ? quote(text).replace("/", "\\/")
+                : quote(text);
+        if (!literal.contains("\\u") || !isAscii(literal)) {
+            return quoted;
+        }
+        StringBuilder ascii = new StringBuilder(literal.length());
+        int copied = 0;
+        for (int at = 0; at < quoted.length(); at++) {
+            if (quoted.charAt(at) > LAST_ASCII) {
+                ascii.append(quoted, copied, at)
+                        .append("\\u")
+                        .append(HexFormat.of().toHexDigits(quoted.charAt(at)));
+                copied = at + 1;
+            }
+        }
+        return copied == 0
+                ? quoted
+                : ascii.append(quoted, copied, quoted.length()).toString();
+    }
+
+    private static boolean isAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) > LAST_ASCII) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the offset of the next character that needs an escape, or the length. */

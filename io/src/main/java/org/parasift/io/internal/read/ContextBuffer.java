@@ -14,10 +14,8 @@ import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -61,8 +59,7 @@ final class ContextBuffer {
 
     /** Adds the record that a reader has just returned, with its document as a separate text. */
     void add(DataRecord record, InputDocument document, DataReader reader) {
-        long chars =
-                reader.row().map(TableRow::size).orElse(0L) + record.source().length();
+        long chars = record.size();
         Slot slot = new Slot(record, document, chars + OVERHEAD);
         slots.add(slot);
         size += slot.size;
@@ -111,7 +108,7 @@ final class ContextBuffer {
             String reason = file + ":" + e.line() + ": " + e.getMessage();
             for (Slot slot : inFileOrder) {
                 if (slot.document instanceof InputDocument.Text row) {
-                    slot.document = RemovedRecord.asFailure(row, reason);
+                    slot.document = row.failed(reason);
                 }
             }
         }

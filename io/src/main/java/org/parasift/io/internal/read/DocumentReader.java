@@ -45,7 +45,7 @@ public abstract class DocumentReader implements Closeable {
 
     /** Returns the origin of an article in this file that is not a JSON object. */
     Origin origin(Format format) {
-        return new Origin(name, "", format, false, "", Optional.empty());
+        return new Origin(name, "", format, false, "");
     }
 
     /**

@@ -65,6 +65,7 @@ public final class DocumentReaders {
             case JSONL ->
                 records.apply(new JsonReader(in, how, blank)
                         .withBlankTexts(options.emptyRows())
+                        .lookingAhead(!pipe, ReadProgress.isFile(name))
                         .interactive(stalled));
             case XLSX, PARQUET ->
                 records.apply(DataReaders.openBinary(in, how, options.largestRatio(), partition.columns()));

@@ -10,14 +10,12 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
@@ -108,7 +106,7 @@ final class FileArticles extends DocumentReader {
                 }
             });
             columns.put("text", article.text());
-            Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
+            Origin origin = origin(format).withRecord(TableRow.of(columns));
             if (options.markdown() && !article.html().isEmpty()) {
                 // Empty paragraphs separate the parts, and mark the whole as HTML.
                 String fragment = "<p></p>" + String.join("<p></p>", article.html()) + "<p></p>";
@@ -189,7 +187,7 @@ final class FileArticles extends DocumentReader {
         hasExported = true;
         int number = documents.size() + 1;
         String id = fileId.exportedOr(folder + InputFiles.fileName(name)) + number;
-        Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
+        Origin origin = origin(format).withRecord(TableRow.of(article.columns(id)));
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
@@ -216,7 +214,7 @@ final class FileArticles extends DocumentReader {
             String id = id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
-            Origin origin = new Origin(name, "", format, mark, encoding, Optional.empty());
+            Origin origin = new Origin(name, "", format, mark, encoding);
             String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
                 warn("HTML converted to text (--from text keeps it)");
@@ -226,13 +224,10 @@ final class FileArticles extends DocumentReader {
                         ? new LinkedHashMap<>(Map.of("id", id))
                         : articles.get(i).columns(id);
                 columns.put("text", plain);
-                byte[] source = ((mark ? "\uFEFF" : "") + piece)
-                        .getBytes(
-                                encoding.isEmpty()
-                                        ? StandardCharsets.UTF_8
-                                        : Charsets.withControls(Charset.forName(encoding)));
-                TableRow row = TableRow.of(columns).withSource(new String(source, StandardCharsets.ISO_8859_1));
-                origin = origin.withRows(List.of(row), List.of());
+                origin = origin.withRecord(TableRow.of(columns));
+                if (!plain.equals(piece)) {
+                    origin = origin.withBytes(((mark ? "\uFEFF" : "") + piece).getBytes(origin.charset()));
+                }
             }
             if (!articles.isEmpty()) {
                 origin = origin.withExported(id, plain, articles.get(i));
@@ -286,7 +281,7 @@ final class FileArticles extends DocumentReader {
         return switch (format) {
             case XML -> !id.equals(id(0, 1));
             case TEXT ->
-                origin.rows().isEmpty()
+                origin.records().isEmpty()
                         && !name.equals(InputFiles.STANDARD_INPUT)
                         && Format.of(name).orElse(Format.TEXT) == Format.TEXT;
             default -> false;

@@ -3,10 +3,7 @@ package org.parasift.io.internal.read;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
@@ -59,7 +56,7 @@ final class Lines extends DocumentReader {
             return new InputDocument.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
             return new InputDocument.Failed(
-                    id, String.valueOf(e.getMessage()), Base64.getEncoder().encodeToString(source));
+                    id, String.valueOf(e.getMessage()), origin(Format.LINES).withBytes(source));
         }
     }
 
@@ -70,18 +67,6 @@ final class Lines extends DocumentReader {
 
     private Origin origin(String text, byte[] source) {
         boolean isUsual = Arrays.equals(source, (text + "\n").getBytes(StandardCharsets.UTF_8));
-        String line = isUsual ? "" : Base64.getEncoder().encodeToString(source);
-        return new Origin(
-                name,
-                "",
-                Format.LINES,
-                false,
-                "",
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                line);
+        return isUsual ? origin(Format.LINES) : origin(Format.LINES).withBytes(source);
     }
 }

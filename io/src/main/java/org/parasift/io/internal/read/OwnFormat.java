@@ -9,6 +9,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.data.JsonExcerpt;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
@@ -38,7 +39,7 @@ public final class OwnFormat {
                         case CSV, XLSX, PARQUET -> OutputFormat.CSV;
                         case TSV -> OutputFormat.TSV;
                         case JSONL ->
-                            FormatDetector.start(head).startsWith("[") || hasWrapper(raw, name, options)
+                            FormatDetector.start(head).startsWith("[") || isWrapped(raw, name, options)
                                     ? OutputFormat.JSON
                                     : OutputFormat.JSONL;
                         case TEXT, LINES, HTML, WARC, XML, MHTML, DOCX -> OutputFormat.TEXT;
@@ -55,15 +56,17 @@ public final class OwnFormat {
         return Decompression.open(raw, name, options.largestRatio());
     }
 
-    /** Returns whether the first record lies inside another object. The reader stays open, because it would close the input. */
-    private static boolean hasWrapper(InputStream raw, String name, ReadSettings options) {
+    /** Returns whether the first record lies inside an object that is no line of JSON Lines. The reader stays open, because it would close the input. */
+    private static boolean isWrapped(InputStream raw, String name, ReadSettings options) {
         try {
             InputDocument first = DocumentReaders.open(raw, name, options.withArticle(""), "", true)
                     .next();
             return first instanceof InputDocument.Text text
                     && text.origin()
                             .json()
-                            .filter(json -> json.before().contains("{"))
+                            .filter(json -> json.excerpt().layout() != JsonExcerpt.Layout.WRAPPER_LINES)
+                            .filter(json -> json.tableRow().isPresent()
+                                    || json.excerpt().before().contains("{"))
                             .isPresent();
         } catch (IOException | UncheckedIOException | InvalidInputException | MalformedDataException e) {
             return false;

@@ -71,7 +71,7 @@ public final class ReadProgress {
         return known ? names.stream().map(File::new).mapToLong(File::length).sum() : -1;
     }
 
-    private static boolean isFile(String name) {
+    static boolean isFile(String name) {
         return !name.equals(InputFiles.STANDARD_INPUT) && new File(name).isFile();
     }
 }

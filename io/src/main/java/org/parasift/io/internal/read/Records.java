@@ -5,7 +5,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -21,11 +20,12 @@ import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.document.Origin.ParagraphRow;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.text.Article;
@@ -62,10 +62,10 @@ final class Records extends DocumentReader {
     /** The table rows of each unfinished article, in file order. */
     private final Map<String, List<HeldRow>> heldRows = new HashMap<>();
 
-    private record HeldRow(DataRecord record, TableRow row) {}
+    private record HeldRow(DataRecord record, SourceRecord source, long position) {}
 
-    /** The bytes of those rows. They are handed out in file order, so that interleaved articles can be restored. */
-    private final Deque<String> heldSources = new ArrayDeque<>();
+    /** The same rows of all articles in file order, in which they are restored even if articles are interleaved. */
+    private final Deque<SourceRecord> heldSources = new ArrayDeque<>();
 
     private long heldBytes;
     private long position;
@@ -158,33 +158,26 @@ final class Records extends DocumentReader {
     }
 
     private void hold(DataRecord record) {
-        reader.row().or(() -> brokenLine(record)).ifPresent(row -> {
+        record.source().ifPresent(source -> {
             heldRows.computeIfAbsent(record.text(Field.ARTICLE), key -> new ArrayList<>())
-                    .add(new HeldRow(record, row.at(position++)));
-            heldSources.add(row.source());
-            heldBytes += row.size();
+                    .add(new HeldRow(record, source, position++));
+            heldSources.add(source);
+            heldBytes += source.size();
         });
     }
 
-    /** Returns an empty row with the bytes of unreadable JSON, so that its article can be restored. */
-    private static Optional<TableRow> brokenLine(DataRecord record) {
-        String bytes = new String(Base64.getDecoder().decode(record.source()), StandardCharsets.ISO_8859_1);
-        return Optional.of(TableRow.of(Map.of("text", "")).withSource(bytes))
-                .filter(row -> !record.wrong().isEmpty());
-    }
-
     private InputDocument text(DataRecord record) {
-        List<TableRow> rows = reader.row().map(List::of).orElse(List.of());
+        Origin origin = record.source().map(emptyOrigin()::withRecord).orElseGet(this::emptyOrigin);
         String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
         String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {
             String named = record.text(Field.ID).isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
-            return new InputDocument.Failed(id, where + ": " + record.wrong() + named, record.source(), rows);
+            return new InputDocument.Failed(id, where + ": " + record.wrong() + named, origin);
         }
-        Origin origin = origin(record.json(), rows, List.of());
+
         String text = record.text(Field.TEXT);
         if (options.emptyRows()
-                && (!rows.isEmpty() || record.json().isPresent())
+                && record.source().isPresent()
                 && ParagraphSplitter.trim(text).isEmpty()) {
             return new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin);
         }
@@ -196,37 +189,19 @@ final class Records extends DocumentReader {
                 .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
         InputDocument document = InputDocument.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof InputDocument.Failed failure
-                ? new InputDocument.Failed(
-                        id, failure.reason(), record.json().map(this::source).orElse(""), rows)
+                ? new InputDocument.Failed(id, failure.reason(), origin)
                 : document;
     }
 
-    private String source(JsonObject json) {
-        return Base64.getEncoder().encodeToString(json.original().getBytes(charset()));
-    }
-
-    private Charset charset() {
-        return reader.charset().canEncode() ? reader.charset() : StandardCharsets.UTF_8;
-    }
-
-    private Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
-        // The charset matters only if the record's bytes can be restored.
-        boolean restorable =
-                json.isPresent() || (!rows.isEmpty() && !rows.get(0).source().isEmpty());
-        String encoding = restorable && !charset().equals(StandardCharsets.UTF_8)
-                ? charset().name()
-                : "";
-        return new Origin(name, "", format, false, encoding, json).withRows(rows, paragraphs);
+    private Origin emptyOrigin() {
+        Charset charset = reader.charset();
+        boolean isUtf8 = !charset.canEncode() || charset.equals(StandardCharsets.UTF_8);
+        return new Origin(name, "", format, false, isUtf8 ? "" : charset.name());
     }
 
     private InputDocument article(ArticleRows.Rows rows) {
         String id = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
         List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
-        List<TableRow> table = new ArrayList<>();
-        for (HeldRow held : own) {
-            heldBytes -= held.row().size();
-            table.add(held.row().withSource(heldSources.remove()));
-        }
         // Line numbers repeat across sheets, and one JSON line may hold a whole table.
         IdentityHashMap<DataRecord, Integer> indices = new IdentityHashMap<>();
         List<String> paragraphs = new ArrayList<>();
@@ -241,15 +216,24 @@ final class Records extends DocumentReader {
                 }
             }
         } catch (MalformedDataException e) {
-            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), "", table);
+            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), origin(own, indices));
         }
-        List<Integer> order = own.stream()
-                .map(held -> indices.getOrDefault(held.record(), -1))
-                .toList();
+        Origin origin = origin(own, indices);
         return paragraphs.isEmpty() && !options.emptyRows()
                 ? new InputDocument.Failed(
-                        id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
-                : new InputDocument.Text(id, Article.of(id, paragraphs), origin(Optional.empty(), table, order));
+                        id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", origin)
+                : new InputDocument.Text(id, Article.of(id, paragraphs), origin);
+    }
+
+    /** Releases the rows of an article, given the paragraph index of each one that has a text. */
+    private Origin origin(List<HeldRow> rows, IdentityHashMap<DataRecord, Integer> indices) {
+        List<ParagraphRow> places = new ArrayList<>();
+        for (HeldRow held : rows) {
+            heldBytes -= held.source().size();
+            places.add(
+                    new ParagraphRow(indices.getOrDefault(held.record(), -1), held.position(), heldSources.remove()));
+        }
+        return emptyOrigin().withRecords(rows.stream().map(HeldRow::source).toList(), places);
     }
 
     /** Returns false for the whole text of an article, by which some tables name it beside each sentence. */

@@ -2,9 +2,10 @@ package org.parasift.io.internal.read;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.document.Origin.ParagraphRow;
 import org.parasift.text.Article;
 
 /**
@@ -22,10 +23,10 @@ public record RowInContext(InputDocument.Text row, InputDocument.Text article, i
             return Optional.empty();
         }
         Article article = text.article();
-        int paragraph = origin.paragraphs().get(1);
-        Origin own = origin.withRows(origin.rows().subList(1, 2), List.of());
-        Origin first = new Origin(origin.file(), "", origin.format(), false, "", Optional.empty())
-                .withRows(origin.rows().subList(0, 1), List.of());
+        int paragraph = origin.paragraphs().get(1).index();
+        Origin own = origin.withRecord(origin.records().get(1));
+        Origin first = new Origin(origin.file(), "", origin.format(), false, "")
+                .withRecord(origin.records().get(0));
         return Optional.of(new RowInContext(
                 new InputDocument.Text(text.id(), Article.of(text.id(), List.of(article.text(paragraph))), own),
                 new InputDocument.Text(article.id(), article, first),
@@ -34,16 +35,21 @@ public record RowInContext(InputDocument.Text row, InputDocument.Text article, i
 
     /** Removes the article's first row from a record that failed after it was read. */
     public static InputDocument.Failed ownRow(InputDocument.Failed failure) {
-        List<TableRow> rows = failure.rows();
-        return rows.size() < 2
+        Origin origin = failure.origin();
+        return origin.paragraphs().isEmpty()
                 ? failure
-                : new InputDocument.Failed(failure.id(), failure.reason(), failure.source(), rows.subList(1, 2));
+                : new InputDocument.Failed(
+                        failure.id(),
+                        failure.reason(),
+                        origin.withRecord(origin.records().get(1)));
     }
 
     /** Returns the record that a reader hands out. */
     InputDocument.Text toDocument() {
-        List<TableRow> rows =
-                List.of(article.origin().rows().get(0), row.origin().rows().get(0));
-        return new InputDocument.Text(row.id(), article.article(), row.origin().withRows(rows, List.of(-1, paragraph)));
+        SourceRecord first = article.origin().records().getFirst();
+        SourceRecord own = row.origin().records().getFirst();
+        List<ParagraphRow> places = List.of(new ParagraphRow(-1, 0, first), new ParagraphRow(paragraph, 0, own));
+        return new InputDocument.Text(
+                row.id(), article.article(), row.origin().withRecords(List.of(first, own), places));
     }
 }

@@ -14,7 +14,6 @@ import org.parasift.classify.Verdict;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 import org.parasift.text.Paragraph;
@@ -71,12 +70,8 @@ public record DetailedRecords(String dropLabel) {
     }
 
     private static boolean hasField(InputDocument.Text document, String text) {
-        Origin origin = document.origin();
-        if (origin.rows().size() == 1) {
-            int column = origin.rows().get(0).header().text();
-            return column >= 0 && origin.rows().get(0).cell(column).equals(text);
-        }
-        return origin.json().filter(json -> json.text().equals(text)).isPresent();
+        return document.origin().records().size() == 1
+                && document.origin().value().equals(text);
     }
 
     /** Joins the reason for a removal with the reason, if any, why its decision departs from the thresholds. */

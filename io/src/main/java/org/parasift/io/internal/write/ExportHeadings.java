@@ -22,8 +22,10 @@ public final class ExportHeadings {
     public static boolean isExported(InputDocument document) {
         return document instanceof InputDocument.Text text
                 && FORMATS.contains(text.origin().format())
-                && text.origin().rows().size() == 1
-                && text.origin().rows().get(0).header().names().equals(PressArticle.COLUMNS);
+                && text.origin()
+                        .row()
+                        .filter(row -> row.header().names().equals(PressArticle.COLUMNS))
+                        .isPresent();
     }
 
     /** Returns whether a record is from an export in HTML, Word or RTF, whose headlines are not in the text. */
@@ -83,7 +85,7 @@ public final class ExportHeadings {
     }
 
     private static String title(InputDocument.Text text) {
-        return text.origin().rows().get(0).cell(PressArticle.COLUMNS.indexOf("title"));
+        return text.origin().row().orElseThrow().cell(PressArticle.COLUMNS.indexOf("title"));
     }
 
     private static String heading(InputDocument.Text text, String title, String body, boolean markdown) {

@@ -11,13 +11,15 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Formats records as JSONL. Input fields are unchanged, and all results go into the field {@code parasift}. */
 public final class JsonRecords {
-    private static final String OURS = EarlierResult.MEMBER;
+    private static final String OURS = JsonEdits.RESULTS;
     private static final String ROWS = "rows";
 
     private JsonRecords() {}
@@ -48,12 +50,6 @@ public final class JsonRecords {
         return ours;
     }
 
-    /** Formats a cleaned record with its results. */
-    static String cleaned(
-            InputDocument.Text document, String text, CleanedArticle result, Optional<String> duplicateOf) {
-        return done(document, Optional.of(text), results(document, result, duplicateOf));
-    }
-
     /** Returns the results of cleaning a record. */
     static JsonWriter results(InputDocument.Text document, CleanedArticle result, Optional<String> duplicateOf) {
         JsonWriter ours = withArticleResult(ok(document).put("removed", Removals.count(result)), result);
@@ -71,34 +67,49 @@ public final class JsonRecords {
 
     /** Formats a record without changes or results. One that is neither an object nor a row has its id and text. */
     static String original(InputDocument.Text document) {
-        return document.origin()
-                .json()
-                .map(json -> json.line() + "\n")
-                .orElseGet(() -> CleanedTable.rows(document).stream()
-                        .map(row -> row.json().map(JsonObject::line).orElseGet(() -> of(row)) + "\n")
-                        .collect(Collectors.joining()));
+        Origin origin = document.origin();
+        List<? extends SourceRecord> records =
+                origin.json().isPresent() ? origin.records() : RegularTable.rows(document);
+        return records.stream()
+                .map(record ->
+                        (record instanceof JsonObject json ? json.withKey(json.line()) : of(record.asRow())) + "\n")
+                .collect(Collectors.joining());
     }
 
-    /** Formats a processed record, replacing its text if one is given. */
+    /** Formats a processed record as one line, replacing its text if one is given. */
     public static String done(InputDocument.Text document, Optional<String> text, JsonWriter ours) {
-        Optional<JsonObject> json = document.origin().json();
-        if (json.isPresent()) {
-            return EarlierResult.removeFrom(json.get()).with(text, OURS, ours.toString()) + "\n";
-        }
-        List<TableRow> rows = document.origin().rows();
-        boolean paragraphs = !document.origin().paragraphs().isEmpty();
-        Map<String, String> members = rows.isEmpty() || paragraphs ? new LinkedHashMap<>() : members(rows.get(0), text);
+        Origin origin = document.origin();
+        return origin.json()
+                        .filter(_ -> origin.paragraphs().isEmpty())
+                        .map(json -> json.withKey(JsonEdits.apply(json, text, ours.toString())))
+                        .orElseGet(() -> converted(document, text, ours.toString()))
+                + "\n";
+    }
+
+    /** Formats a record that is not one JSON object as an object. */
+    static String converted(InputDocument document, Edit edit) {
+        return converted(document, edit.cleaned().map(Edit.Cleaned::text), edit.results());
+    }
+
+    private static String converted(InputDocument document, Optional<String> text, String results) {
+        Origin origin = document.origin();
+        boolean paragraphs = !origin.paragraphs().isEmpty();
+        Map<String, String> members = origin.row()
+                .filter(_ -> !paragraphs)
+                .map(row -> members(row, text))
+                .orElseGet(LinkedHashMap::new);
         // Programs rely on id and text, whatever the columns are called.
         members.putIfAbsent("id", JsonObject.quote(document.id()));
         text.ifPresent(cleaned -> members.computeIfAbsent("text", key -> JsonObject.quote(cleaned)));
         if (paragraphs) {
-            members.put(ROWS, withoutTexts(rows));
+            boolean hasFailed = document instanceof InputDocument.Failed;
+            members.put(ROWS, hasFailed ? withTexts(origin.records()) : withoutTexts(origin.records()));
         }
-        String displaced = members.put(OURS, ours.toString());
+        String displaced = members.put(OURS, results);
         if (displaced != null) {
-            members.put(OURS + ".1", displaced);
+            members.put(JsonEdits.DISPLACED, displaced);
         }
-        return object(members) + "\n";
+        return object(members);
     }
 
     /** Formats a row as a JSON object. */
@@ -121,12 +132,16 @@ public final class JsonRecords {
     }
 
     /** Formats the rows of an article as an object that lists their columns besides the text. */
-    public static String ofParagraphs(List<TableRow> rows) {
+    public static String ofParagraphs(List<SourceRecord> rows) {
         return object(Map.of(ROWS, withoutTexts(rows)));
     }
 
-    private static String withoutTexts(List<TableRow> rows) {
-        return rows.stream().map(JsonRecords::withoutText).toList().toString();
+    private static String withTexts(List<SourceRecord> rows) {
+        return rows.stream().map(row -> of(row.asRow())).toList().toString();
+    }
+
+    private static String withoutTexts(List<SourceRecord> rows) {
+        return rows.stream().map(row -> withoutText(row.asRow())).toList().toString();
     }
 
     private static String withoutText(TableRow row) {
@@ -143,7 +158,12 @@ public final class JsonRecords {
 
     /** Formats a record that could not be processed. */
     public static String failed(String id, String reason) {
-        return new JsonWriter().put("id", id).putJson(OURS, error(id, reason).toString()) + "\n";
+        return placeholder(id, error(id, reason).toString()) + "\n";
+    }
+
+    /** Formats the object that takes the place of a record whose fields are unknown. */
+    static String placeholder(String id, String results) {
+        return new JsonWriter().put("id", id).putJson(OURS, results).toString();
     }
 
     static JsonWriter error(String id, String reason) {

@@ -12,12 +12,13 @@ import org.parasift.io.internal.document.InputDocument;
 /** Formats a selection of the input records without cleaning them. Not thread-safe. */
 public final class OriginalRecords {
     private final OutputFormat format;
-    private final @Nullable CleanedTable table;
+    private final @Nullable RegularTable table;
 
     /** Creates a writer that escapes spreadsheet formulas in tables if {@code csvSafe} is set. */
     public OriginalRecords(OutputFormat format, boolean csvSafe) {
         this.format = format;
-        this.table = CleanedTable.of(format, List.of(), csvSafe);
+        boolean tabs = format == OutputFormat.TSV;
+        this.table = tabs || format == OutputFormat.CSV ? new RegularTable(tabs, List.of(), csvSafe) : null;
     }
 
     /** Returns the output format that is closest to an input format. */
@@ -61,14 +62,16 @@ public final class OriginalRecords {
         return table == null ? "" : table.headerLine();
     }
 
-    private static String rows(CleanedTable table, InputDocument.Text text, boolean selected) {
-        List<TableRow> rows = CleanedTable.rows(text);
+    private static String rows(RegularTable table, InputDocument.Text text, boolean selected) {
+        List<TableRow> rows = RegularTable.rows(text);
         String header = table.begin(text, rows);
         if (!selected) {
             return header;
         }
-        String where = text.origin().file() + ": " + text.id();
+
         return header
-                + rows.stream().map(row -> table.line(row, List.of(), where)).collect(Collectors.joining());
+                + rows.stream()
+                        .map(row -> table.line(row, null, List.of(), text))
+                        .collect(Collectors.joining());
     }
 }

@@ -2,16 +2,22 @@ package org.parasift.io.internal.write;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonSyntax;
 import org.parasift.io.internal.data.MalformedDataException;
 
-/** Rebuilds an original from its cleaned text and its {@link RemovedRecord}. */
+/**
+ * Rebuilds an original from its cleaned text and the spans of its {@link RemovedRecord}.
+ *
+ * <p>The logs of releases up to 2.0.0 rebuild JSON and tables from the spans too. For JSON they have {@code "to": "jsonl"} and
+ * {@code at}: the start and end of the text in its line, the offset of the last brace, and the line's length. {@code before},
+ * {@code lineEnd}, {@code literal} and {@code breaks} appear if they differ from the default, and {@code earlier} and {@code
+ * earlierAt} hold a replaced {@code parasift} field. For a table, {@code cell} and {@code separator} locate the text, and {@code
+ * results} the added columns.
+ */
 final class OriginalText {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private OriginalText() {}
 
@@ -69,7 +75,7 @@ final class OriginalText {
         try {
             if (!record.has("at")) {
                 String mark = record.path("mark").asBoolean() ? "\uFEFF" : "";
-                return of(record, mark + JSON.readTree(line).path("text").asText());
+                return of(record, mark + JsonSyntax.tree(line).path("text").asText());
             }
             JsonNode at = record.path("at");
             int start = at.path(0).asInt();
@@ -94,11 +100,18 @@ final class OriginalText {
             List<Integer> breaks =
                     record.path("breaks").valueStream().map(JsonNode::asInt).toList();
             return record.path("before").asText()
-                    + JsonObject.withBreaks(object, breaks)
+                    + withBreaks(object, breaks)
                     + record.path("lineEnd").asText("\n");
         } catch (IOException e) {
             throw new MalformedDataException(0, "a line that is not JSON");
         }
+    }
+
+    /** Restores the line breaks of an object on one line. A carriage return is stored as {@code -1 - offset}. */
+    private static String withBreaks(String line, List<Integer> breaks) {
+        StringBuilder object = new StringBuilder(line);
+        breaks.forEach(at -> object.setCharAt(at < 0 ? -1 - at : at, at < 0 ? '\r' : '\n'));
+        return object.toString();
     }
 
     /** Rebuilds a table row from its cleaned form. */
@@ -116,11 +129,23 @@ final class OriginalText {
                 || separator.length() != 1) {
             throw new MalformedDataException(0, "a row without the expected text column");
         }
-        String text = of(record, CleanedTable.unquote(row.substring(start, end)));
+        String text = of(record, unquote(row.substring(start, end)));
         return row.substring(0, start)
-                + CleanedTable.quote(text, separator.charAt(0))
+                + quote(text, separator.charAt(0))
                 + row.substring(end, resultsStart)
                 + row.substring(resultsEnd);
+    }
+
+    /** Quotes a cell only where RFC 4180 requires it, as those releases did. */
+    private static String quote(String cell, char separator) {
+        boolean plain = cell.chars().noneMatch(c -> c == separator || c == '"' || c == '\n' || c == '\r');
+        return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+    }
+
+    private static String unquote(String cell) {
+        return cell.length() > 1 && cell.startsWith("\"")
+                ? cell.substring(1, cell.length() - 1).replace("\"\"", "\"")
+                : cell;
     }
 
     /** The value of a JSON string, and the offset after its closing quote. */

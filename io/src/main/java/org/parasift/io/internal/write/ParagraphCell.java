@@ -2,7 +2,6 @@ package org.parasift.io.internal.write;
 
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.text.ParagraphSplitter;
 
 /** Applies the cleaning of an article to one of its paragraph rows. */
@@ -10,7 +9,7 @@ final class ParagraphCell {
     private ParagraphCell() {}
 
     /** Returns the text cell of a row that holds one paragraph, or null if it is unchanged. A blank row has the index -1. */
-    static @Nullable String of(TableRow row, int paragraph, CleanedArticle result) {
+    static @Nullable String of(String cell, int paragraph, CleanedArticle result) {
         if (paragraph < 0) {
             return null;
         }
@@ -23,7 +22,7 @@ final class ParagraphCell {
             return null;
         }
         // The whitespace around the paragraph stays. A cell with markup is replaced by its text.
-        String cell = row.cell(row.header().text());
+
         return ParagraphSplitter.trim(cell).equals(whole) ? cell.replace(whole, rest) : rest;
     }
 }

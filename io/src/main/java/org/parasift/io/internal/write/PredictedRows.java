@@ -3,20 +3,24 @@ package org.parasift.io.internal.write;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.ParagraphSplitter;
 
-/** Formats records with one prediction each. Tables and JSON keep every field of the input. */
+/**
+ * Formats records with one prediction each. Tables and JSON keep every field of the input. Records may be prepared on any
+ * thread, but their output must be fetched once each, in input order.
+ */
 public final class PredictedRows {
     private static final String LABEL = "parasift_label";
     private static final String PROBABILITY = "parasift_probability";
@@ -28,11 +32,16 @@ public final class PredictedRows {
         JSONL,
         JSON,
         /** One line per record, with only its labels. */
-        LABELS
+        LABELS;
+
+        /** Returns the same format as {@code clean} names it. */
+        public OutputFormat format() {
+            return this == LABELS ? OutputFormat.TEXT : OutputFormat.valueOf(name());
+        }
     }
 
     /**
-     * The settings of an output. For {@link Form#JSON}, the caller joins the lines with a {@link JsonArray}.
+     * The settings of an output.
      *
      * @param labels all labels of the model
      * @param multiLabel whether a record has any number of labels, rather than exactly one
@@ -61,74 +70,77 @@ public final class PredictedRows {
 
     private final Options options;
     private final List<String> columns = new ArrayList<>(List.of(LABEL, PROBABILITY));
-    private final @Nullable CleanedTable table;
 
-    public PredictedRows(Options options) {
+    /** Null for {@link Form#LABELS}. */
+    private final @Nullable RecordWriter writer;
+
+    /** Creates a formatter, whose target has the {@linkplain Form#format format} of its form. */
+    public PredictedRows(Options options, OutputTarget target) {
         this.options = options;
         if (options.allProbabilities()) {
             options.labels().forEach(label -> columns.add(PROBABILITY + "_" + label));
         }
-        boolean tabs = options.form() == Form.TSV;
-        this.table = tabs || options.form() == Form.CSV ? new CleanedTable(tabs, columns, options.csvSafe()) : null;
+        this.writer = RecordWriter.of(target, columns, options.csvSafe());
     }
 
-    /** Returns whether records must be formatted in order on one thread, because the first one defines the header. */
+    /** Returns whether the output is a table, whose columns should be announced with {@link #expect}. */
     public boolean isTable() {
-        return table != null;
+        return writer instanceof TableOutput;
     }
 
     /** Reserves table columns for the fields of a record that will be formatted later. */
     public void expect(InputDocument document) {
-        if (table != null) {
-            table.expect(document);
+        if (writer instanceof TableOutput output) {
+            output.table().expect(document);
         }
     }
 
-    /** Formats a record with its prediction. */
-    public String of(InputDocument.Text text, Result result) {
-        if (table != null) {
-            return lines(table, text, CleanedTable.rows(text), cells(result));
+    /** Prepares a record with its prediction. */
+    public Supplier<String> prepare(InputDocument.Text text, Result result) {
+        if (writer == null) {
+            String line = line(result.labels(), options.separator());
+            return () -> line;
         }
-        return options.form() == Form.LABELS
-                ? line(result.labels(), options.separator())
-                : JsonRecords.done(text, Optional.empty(), json(text, result));
+        return writer.prepare(
+                text,
+                isTable()
+                        ? Edit.adding("", cells(result))
+                        : Edit.adding(json(text, result).toString(), List.of()));
     }
 
-    /** Formats a record that could not be read. It keeps its place, so that the following ones do not shift. */
-    public String of(InputDocument.Failed failure) {
-        if (table != null) {
-            List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
-            cells.set(0, PredictionRecords.ERROR);
-            return failure.rows().isEmpty()
-                    ? table.placeholder(FailedFields.cells(failure), cells)
-                    : lines(table, failure, failure.rows(), cells);
-        }
-        return options.form() == Form.LABELS ? PredictionRecords.ERROR + "\n" : FailedFields.json(failure);
+    /** Prepares a record that could not be read. It keeps its place, so that the following ones do not shift. */
+    public Supplier<String> prepare(InputDocument.Failed failure) {
+        List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
+        cells.set(0, PredictionRecords.ERROR);
+        return writer == null ? () -> PredictionRecords.ERROR + "\n" : writer.prepare(failure, Edit.of(failure, cells));
     }
 
-    /** Skips a record that an interrupted run wrote. */
-    public void skip(InputDocument document) {
+    /** Skips a record that an interrupted run wrote. It is predicted again only if later output depends on the result. */
+    public void skip(InputDocument document, Supplier<Result> prediction) {
         if (document instanceof InputDocument.Failed failure) {
-            of(failure);
-        } else if (table != null) {
-            table.begin(document, CleanedTable.rows(document));
+            prepare(failure).get();
+        } else if (writer != null && document instanceof InputDocument.Text text) {
+            prepare(text, writer.remembers(text, false) ? prediction.get() : Result.NONE)
+                    .get();
         }
     }
 
-    /** Returns the header line of a table once a record has determined it, and otherwise an empty string. */
+    /** Returns the lines of a table up to its first row once a record has determined them, and otherwise an empty string. */
     public String headerLine() {
-        return table == null ? "" : table.headerLine();
+        return writer instanceof TableOutput output ? output.head() : "";
     }
 
-    /** Formats the end of the input, which is the header if the table has none yet. */
-    public String end(Optional<TableRow.Header> header) {
-        if (table == null) {
-            return "";
+    /** Formats the end of the input, given the header of the last file and the text after its last record. */
+    public String end(Optional<TableRow.Header> header, String rest) {
+        TableRow.Header usual = new TableRow.Header(List.of("id", "text"), 1, ',', "\n", "");
+        return writer == null ? "" : writer.end(Optional.of(header.orElse(usual)), rest);
+    }
+
+    /** Removes the warning about the fields of wrappers if the output has them. Call it after the last record. */
+    public void correct(Notices notices) {
+        if (writer instanceof JsonOutput json) {
+            json.correct(notices);
         }
-        return table.begin(
-                header.orElseGet(() ->
-                        TableRow.of(new TreeMap<>(Map.of("id", "", "text", ""))).header()),
-                false);
     }
 
     /** Returns a probability column of the input that this output does not overwrite, if there is one. */
@@ -147,12 +159,6 @@ public final class PredictedRows {
             }
         }
         return joined.concat("\n");
-    }
-
-    private static String lines(CleanedTable into, InputDocument document, List<TableRow> rows, List<String> results) {
-        StringBuilder out = new StringBuilder(into.begin(document, rows));
-        rows.forEach(row -> out.append(into.line(row, results, document.id())));
-        return out.toString();
     }
 
     private List<String> cells(Result result) {

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.data.RowExcerpt;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
@@ -86,7 +87,7 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
     private String line(List<?> values) {
         return format == PredictionFormat.TSV
                 ? values.stream()
-                        .map(value -> CleanedTable.quote(FormulaEscape.escape(value.toString()), '\t'))
+                        .map(value -> RowExcerpt.quote(FormulaEscape.escape(value.toString()), '\t'))
                         .collect(Collectors.joining("\t", "", "\n"))
                 : Csv.line(values.toArray());
     }

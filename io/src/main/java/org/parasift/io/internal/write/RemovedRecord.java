@@ -1,20 +1,19 @@
 package org.parasift.io.internal.write;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Charsets;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.JsonRecord;
 import org.parasift.io.internal.data.JsonWriter;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -28,107 +27,86 @@ import org.parasift.io.internal.numerals.NumberFormats;
  * </pre>
  *
  * {@code kept} and {@code original} count UTF-16 chars, including a byte order mark; {@code start} and {@code end} are
- * offsets into the original. JSON output adds {@code "to": "jsonl"} and, for JSON input, {@code at}: the start and end of the
- * text in its line, the offset of the last brace, and the line's length. {@code encoding} names the charset of input that was
- * not UTF-8. {@code before}, {@code lineEnd} and {@code literal} appear if they differ from the default. A record that could not
- * be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}. A record that was left
- * out of the output has {@code omitted} and {@code source}.
+ * offsets into the original text. {@code encoding} names the charset of input that was not UTF-8. {@code crc32c} has the
+ * checksums of the record's output and of its original. {@code source} holds the original bytes in Base64 if nothing else
+ * rebuilds them. A record that was left out has {@code omitted}. One that could not be processed has {@code "status": "error"},
+ * and {@code incomplete} if its {@code source} lacks something oversized.
  *
- * <p>{@code heading} locates the title and the kept fields that were inserted above an article of a press export. Fields
- * below it are whatever exceeds the original's length.
+ * <p>In text output, the spans rebuild the original. {@code heading} locates the title and the kept fields that were inserted
+ * above an article of a press export; fields below it are whatever exceeds the original's length. {@code gap} counts the line
+ * breaks that were added before the text, and {@code unmarked} says that its byte order mark was left out.
  *
- * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
- * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
- * replaced {@code parasift} field. {@code incomplete} marks a {@code source} that lacks an oversized row.
- *
- * <p>An article of JSON paragraph rows has {@code source}, and {@code lines} counts the lines of output that belong to it.
- *
- * <p>{@code crc32c} has the checksums of the record's output and of its original. In text output, {@code gap} counts the line
- * breaks that were added before the text, and {@code unmarked} says that its byte order mark was left out. {@link
- * RemovalLog} adds {@code inPlace}.
+ * <p>In a table or JSON, {@code written} is the length of the record's output, and its {@linkplain Differences edits} rebuild the
+ * original. A last line has the input after the last record as {@code before}. In a folder, {@code more} says that the next line
+ * belongs to the same file, and the last of such lines may have the checksum of the whole original as {@code whole}. {@link
+ * OriginalText} reads the fields that releases up to 2.0.0 wrote instead of edits, and {@link RemovalLog} adds {@code replaced}.
  */
 public final class RemovedRecord {
     private RemovedRecord() {}
 
     /**
-     * Formats the log line of a cleaned record.
+     * Formats the log line of a record in text output.
      *
-     * @param kept the length of the written text in chars
+     * @param heading the number of chars that were inserted above the text
      * @param file its file in the output folder, or an empty string
-     * @param asJson whether it was written as JSONL
      */
-    public static String line(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
+    static String ofText(InputDocument.Text text, List<RemovedSpan> spans, String output, int heading, String file) {
         Origin origin = text.origin();
-        boolean plain = isPlain(text);
-        // Text output of a table or of JSON restores the texts only, in UTF-8.
-        JsonWriter line = spans(text, spans, kept, file, asJson || plain ? origin.encoding() : "");
-        if (asJson) {
-            line.put("to", "jsonl");
-            if (origin.byteOrderMark()) {
-                line.putJson("mark", "true");
-            }
-            origin.json().ifPresent(json -> putPlace(line, json, text.article().text()));
-        }
+        JsonWriter line = withEncoding(
+                spans(text, spans, output.length(), file), isPlain(text) ? origin.charset() : StandardCharsets.UTF_8);
         if (origin.format() == Format.LINES) {
             line.put("lineEnd", "\n");
         }
-        // A null text or a renamed field cannot be rebuilt from the spans.
-        boolean verbatim = origin.json()
-                .filter(json -> json.text().isEmpty()
-                        || EarlierResult.in(json).filter(EarlierResult::foreign).isPresent())
-                .isPresent();
-        // The row of a text export only adds fields, so the spans are enough.
-        boolean unconverted =
-                plain && !origin.rows().isEmpty() && Arrays.equals(source(origin.rows()), plainSource(text));
-        byte[] copy = {};
-        if ((asJson && verbatim)
-                || origin.structure().isPresent()
-                || !origin.line().isEmpty()) {
-            copy = original(text, asJson);
-        } else if ((asJson || plain) && !unconverted) {
-            copy = source(origin.rows());
+        if (origin.structure().isPresent() || (isPlain(text) && !origin.line().isEmpty())) {
+            line.put("source", Base64.getEncoder().encodeToString(original(text)));
         }
-        putUnless("", line, "source", Base64.getEncoder().encodeToString(copy));
-        return line + "\n";
+        if (heading > 0) {
+            int start = origin.byteOrderMark() ? 1 : 0;
+            line.putJson("heading", List.of(start, start + heading).toString());
+        }
+        return withChecksums(line + "\n", output, original(text));
     }
 
     private static boolean isPlain(InputDocument.Text text) {
         return text.origin().format() == Format.TEXT || text.origin().format() == Format.LINES;
     }
 
-    /** Returns the bytes that restoring an article from text or JSON output must produce. */
-    static byte[] original(InputDocument.Text text, boolean asJson) {
-        return asJson || isPlain(text) ? source(text) : marked(text).getBytes(StandardCharsets.UTF_8);
+    /** Returns the bytes that restoring an article from text output must produce. Of a table or JSON, these are its text in UTF-8. */
+    private static byte[] original(InputDocument.Text text) {
+        return isPlain(text) ? source(text) : marked(text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Formats the log line of an article that is left out of text or JSON output. */
-    static String omitted(InputDocument.Text text, List<RemovedSpan> spans, String file, boolean asJson) {
-        byte[] source = original(text, asJson);
-        return spans(
-                                text,
-                                spans,
-                                0,
-                                file,
-                                asJson || isPlain(text) ? text.origin().encoding() : "")
-                        .put("written", 0)
-                        .putJson("omitted", "true")
-                        .put("source", Base64.getEncoder().encodeToString(source))
-                + "\n";
+    /** Formats the log line of an article that is left out of text output. */
+    static String omitted(InputDocument.Text text, List<RemovedSpan> spans, String file) {
+        JsonWriter line = withEncoding(
+                        spans(text, spans, 0, file),
+                        isPlain(text) ? text.origin().charset() : StandardCharsets.UTF_8)
+                .put("written", 0)
+                .putJson("omitted", "true")
+                .put("source", Base64.getEncoder().encodeToString(original(text)));
+        return withChecksums(line + "\n", "", original(text));
+    }
+
+    /** Completes the log line of a record in a table or JSON, given its output and the bytes that restoring it must produce. */
+    static String withEdits(JsonWriter line, String output, byte[] original, Charset charset) {
+        withEncoding(line, charset).put("written", output.length());
+        String input = new String(original, charset);
+        if (Arrays.equals(input.getBytes(charset), original)) {
+            line.putJson("edits", Differences.between(output, input));
+        } else {
+            line.put("source", Base64.getEncoder().encodeToString(original));
+        }
+        return withChecksums(line + "\n", output, original);
+    }
+
+    private static JsonWriter withEncoding(JsonWriter line, Charset charset) {
+        return charset.equals(StandardCharsets.UTF_8) ? line : line.put("encoding", charset.name());
     }
 
     /** Adds the original bytes to a log line, in place of any that it has. */
     static String withSource(String line, byte[] original) {
         String others = line.replaceFirst(", ?\"source\": ?\"[^\"]*\"", "");
         return with(others, new JsonWriter().put("source", Base64.getEncoder().encodeToString(original)));
-    }
-
-    /** Adds the range of the cleaned text that {@link ExportHeadings} inserted to a log line, unless it is empty. */
-    static String withHeading(String line, int start, int end) {
-        return start == end
-                ? line
-                : with(
-                        line,
-                        new JsonWriter().putJson("heading", List.of(start, end).toString()));
     }
 
     /** Adds the checksums of a record's output and its original to a log line, in place of any that it has. */
@@ -161,12 +139,14 @@ public final class RemovedRecord {
     }
 
     /** Returns the fields that all output formats share. */
-    static JsonWriter spans(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file, String encoding) {
+    static JsonWriter spans(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file) {
         int mark = text.origin().byteOrderMark() ? 1 : 0;
         String content = text.article().text();
         JsonWriter line = new JsonWriter().put("id", text.id());
-        putUnless("", line, "file", file);
-        putUnless("", line, "encoding", encoding);
+        if (!file.isEmpty()) {
+            line.put("file", file);
+        }
+
         List<JsonWriter> removed = new ArrayList<>();
         for (RemovedSpan span : spans) {
             Verdict verdict = span.verdict();
@@ -182,89 +162,70 @@ public final class RemovedRecord {
         return line.put("kept", kept).put("original", content.length() + mark).put("spans", removed);
     }
 
-    /** Returns the bytes that restoring an article must produce. */
-    static byte[] source(InputDocument.Text text) {
-        Origin origin = text.origin();
+    /** Returns the bytes that restoring a record must produce: its part of the file, or else its text. */
+    static byte[] source(InputDocument document) {
+        Origin origin = document.origin();
         if (!origin.line().isEmpty()) {
             return Base64.getDecoder().decode(origin.line());
         }
-        byte[] rows = source(origin.rows());
-        return rows.length > 0
-                ? rows
-                : origin.json()
-                        .map(json -> json.original().getBytes(charset(text)))
-                        .orElseGet(() -> plainSource(text));
+        Charset charset = origin.charset();
+        ByteArrayOutputStream excerpts = new ByteArrayOutputStream();
+        restored(origin).forEach(record -> excerpts.writeBytes(record.bytes(charset)));
+        if (document instanceof InputDocument.Text text
+                && excerpts.size() == 0
+                && origin.json().isEmpty()) {
+            return (marked(text) + (origin.format() == Format.LINES ? "\n" : "")).getBytes(charset);
+        }
+        return excerpts.toByteArray();
     }
 
-    private static byte[] plainSource(InputDocument.Text text) {
-        return (marked(text) + (text.origin().format() == Format.LINES ? "\n" : "")).getBytes(charset(text));
+    private static List<SourceRecord> restored(Origin origin) {
+        return origin.paragraphs().isEmpty()
+                ? origin.records()
+                : origin.paragraphs().stream()
+                        .map(Origin.ParagraphRow::restored)
+                        .toList();
     }
 
     private static String marked(InputDocument.Text text) {
         return (text.origin().byteOrderMark() ? "\uFEFF" : "") + text.article().text();
     }
 
-    static Charset charset(InputDocument.Text text) {
-        return Charsets.withControls(Charset.forName(
-                text.origin().encoding().isEmpty() ? "UTF-8" : text.origin().encoding()));
+    /** Formats the log line of a record that could not be processed, and has no place in the text output. */
+    static String failed(InputDocument.Failed record) {
+        return failure(record, record.origin().row().isPresent() ? new byte[0] : source(record)) + "\n";
     }
 
-    private static byte[] source(List<TableRow> rows) {
-        return rows.stream().map(TableRow::source).collect(Collectors.joining()).getBytes(StandardCharsets.ISO_8859_1);
+    /** Formats the log line of such a record in a table or JSON, where its output has so many chars. */
+    static String failed(InputDocument.Failed record, byte[] source, int written) {
+        return failure(record, source).put("written", written) + "\n";
     }
 
-    /** Adds the text's position in its line, and whatever else is needed to rebuild the line. */
-    private static void putPlace(JsonWriter line, JsonObject original, String text) {
-        EarlierResult.in(original)
-                .ifPresent(earlier -> line.put("earlierAt", earlier.start())
-                        .put("earlier", original.line().substring(earlier.start(), earlier.end())));
-        JsonObject json = EarlierResult.removeFrom(original);
-        String whole = json.line();
-        List<Integer> at = List.of(json.start(), json.end(), whole.lastIndexOf('}'), whole.length());
-        line.putJson("at", at.toString());
-        putUnless(JsonObject.quote(text), line, "literal", whole.substring(json.start(), json.end()));
-        putUnless("", line, "before", json.before());
-        putUnless("\n", line, "lineEnd", json.lineEnd());
-        if (!json.breaks().isEmpty()) {
-            line.putJson("breaks", json.breaks().toString());
-        }
-    }
-
-    private static void putUnless(String usual, JsonWriter line, String field, String value) {
-        if (!value.equals(usual)) {
-            line.put(field, value);
-        }
-    }
-
-    /** Returns the failure of an article that was read, with the rows and bytes that tables and the log pass through. */
-    public static InputDocument.Failed asFailure(InputDocument.Text text, String reason) {
-        Origin origin = text.origin();
-        boolean isLine = origin.json().isPresent() || origin.format() == Format.LINES;
-        String source = isLine ? Base64.getEncoder().encodeToString(source(text)) : "";
-        return new InputDocument.Failed(text.id(), reason, source, origin.rows());
-    }
-
-    /** Formats the log line of a record that could not be processed. */
-    public static String failed(InputDocument.Failed record, boolean asJson) {
-        JsonWriter line = failure(record, asJson);
-        return (asJson ? line.put("to", "jsonl") : line) + "\n";
-    }
-
-    static JsonWriter failure(InputDocument.Failed record, boolean withRows) {
+    private static JsonWriter failure(InputDocument.Failed record, byte[] source) {
         JsonWriter line =
                 new JsonWriter().put("id", record.id()).put("status", "error").put("reason", record.reason());
-        byte[] rows = source(withRows ? record.rows() : List.of());
-        String source = rows.length == 0 ? record.source() : Base64.getEncoder().encodeToString(rows);
-        putUnless("", line, "source", source);
-        if (rows.length > 0
-                && record.rows().stream().anyMatch(row -> row.source().isEmpty())) {
-            line.putJson("incomplete", "true");
+        List<SourceRecord> records = restored(record.origin());
+        boolean isComplete = records.stream().allMatch(SourceRecord::isComplete);
+        // A record of a table in one object has no bytes of its own, and neither has the end of an array that is cut
+        // off.
+        if (source.length > 0 || (isComplete && record.origin().first().orElse(null) instanceof JsonRecord)) {
+            line.put("source", Base64.getEncoder().encodeToString(source));
         }
-        return line;
+        return source.length == 0 || isComplete ? line : line.putJson("incomplete", "true");
     }
 
-    /** Formats the log line for the blank lines after the last record. */
-    public static String blank(String text) {
-        return text.isEmpty() ? "" : new JsonWriter().put("before", text) + "\n";
+    /** Formats the log line for the input after the last record, and the output after it. */
+    static String end(String rest, int written) {
+        return rest.isEmpty() && written == 0
+                ? ""
+                : new JsonWriter().put("before", rest).put("written", written) + "\n";
+    }
+
+    /** Joins the log lines of the records of one file in a folder, and adds a last line with the file's name. */
+    public static String ofFile(List<String> lines, String last, String file) {
+        StringBuilder log = new StringBuilder();
+        lines.forEach(line -> log.append(with(line, new JsonWriter().putJson("more", "true"))));
+        String end = last.isEmpty() ? new JsonWriter().put("before", "").put("written", 0) + "\n" : last;
+        return log.append(with(end, new JsonWriter().put("file", file))).toString();
     }
 }

@@ -1,9 +1,8 @@
 package org.parasift.io.internal.write;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -13,13 +12,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.data.JsonSyntax;
+import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.MalformedDataException;
 
 /**
@@ -27,10 +30,9 @@ import org.parasift.io.internal.data.MalformedDataException;
  * matches the checksums in the log, or its lengths where the log has none. Not thread-safe.
  */
 public final class Restorer {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CHANGED = "a text that has changed since it was cleaned";
 
-    private final BufferedReader lines;
+    private final BufferedReader log;
     private final String logName;
     private final String cleaned;
     private final Consumer<String> onLost;
@@ -47,7 +49,7 @@ public final class Restorer {
      * @param onLost receives the cause for each record that was unreadable and cannot be restored
      */
     public Restorer(BufferedReader log, String logName, String cleaned, Consumer<String> onLost) {
-        this.lines = log;
+        this.log = log;
         this.logName = logName;
         this.cleaned = cleaned;
         this.onLost = onLost;
@@ -75,7 +77,8 @@ public final class Restorer {
      * @param inPlace whether the sink replaces the cleaned files, so that those of omitted articles are checked too
      */
     public void fromFolder(boolean inPlace, Sink sink, Mismatches mismatches) throws IOException {
-        for (JsonNode record = next(); record != null; record = next()) {
+        for (List<JsonNode> lines = nextFile(); !lines.isEmpty(); lines = nextFile()) {
+            JsonNode record = lines.getLast();
             boolean untouched = inPlace && !record.path("replaced").asText().isEmpty() && isFailure(record);
             if (untouched || isLost(record)) {
                 continue;
@@ -83,10 +86,12 @@ public final class Restorer {
             String name = fileName(record);
             Path file = Path.of(cleaned).resolve(name);
             boolean unread = record.has("omitted") && !(inPlace && Files.isRegularFile(file));
-            boolean emptyAndDeleted = !isJson(record) && length(record) == 0 && Files.notExists(file);
+            boolean emptyAndDeleted =
+                    lines.size() == 1 && !isJson(record) && length(record) == 0 && Files.notExists(file);
             byte[] original;
             try {
-                original = ofFile(record, unread || emptyAndDeleted ? new byte[0] : Files.readAllBytes(file));
+                byte[] content = unread || emptyAndDeleted ? new byte[0] : Files.readAllBytes(file);
+                original = lines.size() == 1 ? ofFile(record, content) : ofRecords(lines, content);
             } catch (MalformedDataException e) {
                 mismatches.report(file + " does not match " + logName + ":" + number + ": " + e.getMessage());
                 continue;
@@ -98,20 +103,60 @@ public final class Restorer {
         }
     }
 
+    /** Reads the lines of the next file, or none at the end of the log. */
+    private List<JsonNode> nextFile() throws IOException {
+        List<JsonNode> records = new ArrayList<>();
+        for (JsonNode record = next(); record != null; record = record.has("more") ? next() : null) {
+            records.add(record);
+        }
+        return records;
+    }
+
+    /** Restores a file of several records, which may have been restored before. */
+    private byte[] ofRecords(List<JsonNode> records, byte[] content) throws IOException {
+        if (records.getLast().path("whole").asLong(-1) == RemovedRecord.checksum(content)) {
+            return content;
+        }
+        ByteArrayOutputStream original = new ByteArrayOutputStream();
+        BufferedReader kept = new BufferedReader(Reader.of(utf8(content)));
+        for (JsonNode record : records) {
+            restore(record, kept, (_, bytes) -> original.writeBytes(bytes));
+        }
+        if (kept.read() >= 0) {
+            throw new MalformedDataException(0, CHANGED);
+        }
+        return original.toByteArray();
+    }
+
     /**
-     * Completes the log line of a file that is cleaned in place. It gets the checksums of both versions, and a copy of the original
-     * if the spans are not enough, as for replaced malformed bytes or blank lines after a JSON object.
+     * Completes the log lines of a file that is cleaned in place. They get the checksums of both versions, and a copy of the
+     * original if they are not enough to rebuild it, as for replaced malformed bytes.
      */
-    public static String restorable(String line, String cleanedText, byte[] original) throws IOException {
-        Restorer restorer = new Restorer(new BufferedReader(Reader.nullReader(), 1), "", "", reason -> {});
+    public static String restorable(String log, String cleanedText, byte[] original) throws IOException {
+        Restorer restorer = new Restorer(new BufferedReader(Reader.of(log)), "", "", _ -> {});
+        List<JsonNode> records = restorer.nextFile();
         boolean rebuilds;
         try {
-            rebuilds = Arrays.equals(restorer.ofCleaned(JSON.readTree(line), cleanedText), original);
+            rebuilds = Arrays.equals(
+                    original,
+                    records.size() == 1
+                            ? restorer.ofCleaned(records.getFirst(), cleanedText)
+                            : restorer.ofRecords(records, cleanedText.getBytes(StandardCharsets.UTF_8)));
         } catch (MalformedDataException e) {
             rebuilds = false;
         }
-        String complete = rebuilds ? line : RemovedRecord.withSource(line, original);
-        return RemovedRecord.withChecksums(complete, cleanedText, original);
+        if (records.size() > 1 && rebuilds) {
+            return RemovedRecord.with(log, new JsonWriter().put("whole", RemovedRecord.checksum(original)));
+        }
+        String line = records.size() == 1
+                ? log
+                : new JsonWriter()
+                                .put("file", records.getLast().path("file").asText())
+                                .put("before", "")
+                                .put("written", cleanedText.length())
+                        + "\n";
+        return RemovedRecord.withChecksums(
+                rebuilds ? line : RemovedRecord.withSource(line, original), cleanedText, original);
     }
 
     /** Returns the name of a record's file, which must lie inside the folder. */
@@ -196,15 +241,7 @@ public final class Restorer {
     public void fromFile(BufferedReader kept, Sink out) throws IOException {
         try {
             for (JsonNode record = next(); record != null; record = next()) {
-                boolean table = record.has("written");
-                String text = isJson(record) ? objects(record, kept) : text(record, kept);
-                if ((record.has("source") && (table || isJson(record))) || !isLost(record)) {
-                    requireCleaned(record, text.getBytes(StandardCharsets.UTF_8));
-                    out.write("", verified(record, original(record, text)));
-                    if (record.has("incomplete")) {
-                        onLost.accept(record.path("reason").asText());
-                    }
-                }
+                restore(record, kept, out);
             }
             String last = line(kept);
             if (kept.read() >= 0 || !(inArray ? "]".equals(last) : last == null || last.equals("[]"))) {
@@ -212,6 +249,18 @@ public final class Restorer {
             }
         } catch (MalformedDataException e) {
             throw mismatch(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads a record's output, and passes on its original. */
+    private void restore(JsonNode record, BufferedReader kept, Sink out) throws IOException {
+        String text = isJson(record) ? objects(record, kept) : text(record, kept);
+        if ((record.has("source") && (record.has("written") || isJson(record))) || !isLost(record)) {
+            requireCleaned(record, text.getBytes(StandardCharsets.UTF_8));
+            out.write("", verified(record, original(record, text)));
+            if (record.has("incomplete")) {
+                onLost.accept(record.path("reason").asText());
+            }
         }
     }
 
@@ -261,6 +310,9 @@ public final class Restorer {
         if (!record.has("id")) {
             return encoded(record.path("before").asText());
         }
+        if (record.has("edits")) {
+            return encoded(Differences.undo(kept, record.get("edits")));
+        }
         if (record.has("cell")) {
             return encoded(OriginalText.ofRow(record, kept));
         }
@@ -288,6 +340,7 @@ public final class Restorer {
         return record.path(record.has("written") ? "written" : "kept").asInt();
     }
 
+    /** Returns whether a release up to 2.0.0 wrote a record as a line of JSON. */
     private static boolean isJson(JsonNode record) {
         return record.path("to").asText().equals("jsonl");
     }
@@ -306,20 +359,20 @@ public final class Restorer {
     }
 
     private @Nullable JsonNode next() throws IOException {
-        String line = line(lines);
+        String line = line(log);
         if (line == null) {
             return null;
         }
         number++;
         try {
-            JsonNode record = JSON.readTree(line);
+            JsonNode record = JsonSyntax.tree(line);
             boolean whole = record.has("kept")
                     && record.has("original")
                     && record.path("spans").isArray();
             if (whole || record.has("reason") || record.has("before")) {
                 return record;
             }
-        } catch (JsonProcessingException e) {
+        } catch (MalformedDataException e) {
             // Refused below, like JSON that clean did not write.
         }
         throw mismatch("a line that clean did not write");

@@ -3,50 +3,57 @@ package org.parasift.io.internal.write;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.TableRow;
+import java.util.function.Supplier;
+import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.document.Origin.ParagraphRow;
 
-/** Puts the output lines of interleaved articles back in the order of their rows. Not thread-safe. */
+/** Puts the output of interleaved articles back in the order of their rows. Not thread-safe. */
 final class RowOrder {
-    /** Lines that wait for an earlier row of another article, by position. */
-    private final NavigableMap<Long, String> waiting = new TreeMap<>();
+    /** The rows that wait for an earlier row of another article, by position. */
+    private final NavigableMap<Long, Supplier<String>> waiting = new TreeMap<>();
 
     private long next;
 
-    /** Returns the lines that can be written now that this row is done. */
-    String add(TableRow row, String line) {
-        if (row.position() <= 0) {
-            String rest = flush();
-            next = row.position() + 1;
-            return rest + line;
+    /** Returns what can be written now that an article is done, given the output of each of its rows. */
+    String addAll(Origin origin, List<Supplier<String>> rows) {
+        if (origin.paragraphs().isEmpty() && rows.size() == 1 && waiting.isEmpty()) {
+            next = 0;
+            return rows.getFirst().get();
         }
-        waiting.put(row.position(), line);
-        StringBuilder ready = new StringBuilder();
-        while (!waiting.isEmpty() && waiting.firstKey() <= next) {
-            next = Math.max(next, waiting.firstKey() + 1);
-            ready.append(waiting.pollFirstEntry().getValue());
-        }
-        return ready.toString();
-    }
-
-    /** Returns the lines that can be written now that these rows, which have a line each, are done. */
-    String addAll(List<TableRow> rows, List<String> lines) {
         StringBuilder ready = new StringBuilder();
         for (int i = 0; i < rows.size(); i++) {
-            ready.append(add(rows.get(i), lines.get(i)));
+            long position = origin.paragraphs().isEmpty()
+                    ? -1
+                    : origin.paragraphs().get(i).position();
+            if (position <= 0) {
+                ready.append(flush()).append(rows.get(i).get());
+                next = position + 1;
+            } else {
+                waiting.put(position, rows.get(i));
+            }
+            while (!waiting.isEmpty() && waiting.firstKey() <= next) {
+                next = Math.max(next, waiting.firstKey() + 1);
+                ready.append(waiting.pollFirstEntry().getValue().get());
+            }
         }
         return ready.toString();
     }
 
-    /** Returns all waiting lines. */
+    /** Returns all waiting rows. */
     String flush() {
-        String rest = String.join("", waiting.values());
+        StringBuilder rest = new StringBuilder();
+        waiting.values().forEach(row -> rest.append(row.get()));
         waiting.clear();
-        return rest;
+        return rest.toString();
     }
 
-    /** Returns whether some of these rows, which come next, would have to wait. */
-    boolean wouldWait(List<TableRow> rows) {
-        long first = rows.isEmpty() ? -1 : rows.get(0).position();
-        return first >= 0 && ((first != 0 && first != next) || rows.getLast().position() != first + rows.size() - 1);
+    /** Returns whether some rows of an article that comes next would have to wait. */
+    boolean wouldWait(Origin origin) {
+        List<ParagraphRow> rows = origin.paragraphs();
+        if (rows.isEmpty()) {
+            return false;
+        }
+        long first = rows.getFirst().position();
+        return (first != 0 && first != next) || rows.getLast().position() != first + rows.size() - 1;
     }
 }

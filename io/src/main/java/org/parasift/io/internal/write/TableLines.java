@@ -2,6 +2,7 @@ package org.parasift.io.internal.write;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.parasift.io.internal.data.RowExcerpt;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
@@ -22,7 +23,7 @@ public record TableLines(char separator) {
     /** Appends a row of cells that are already escaped, or that are copied from a table and stay as they are. */
     public void appendCells(StringBuilder table, List<String> cells) {
         for (int i = 0; i < cells.size(); i++) {
-            table.append(CleanedTable.quote(cells.get(i), separator)).append(i + 1 < cells.size() ? separator : '\n');
+            table.append(RowExcerpt.quote(cells.get(i), separator)).append(i + 1 < cells.size() ? separator : '\n');
         }
     }
 }

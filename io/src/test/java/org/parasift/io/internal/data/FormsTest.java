@@ -156,7 +156,7 @@ class FormsTest {
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             assertThat(record.wrong()).as(json).isEmpty();
             read.add(new Row(record.text(Field.ID), record.text(Field.TEXT)));
-            again.append(record.json().orElseThrow().original());
+            again.append(record.json().orElseThrow().excerpt().text());
         }
         assertThat(read).as(json).isEqualTo(rows);
         assertThat(again.append(reader.rest()).toString().replace("\uFEFF", "")).isEqualTo(json);

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,22 +47,10 @@ class JsonObjectTest {
         assertThat(read.metadata()).isEqualTo(read.tree());
     }
 
-    @Test
-    void aCopyWithAnotherLineHasItsOwnFields() throws IOException {
-        JsonObject read = read(TAGGED);
-        JsonObject changed = copy(read, read.line().replace("Talks", "Truce"), read.breaks());
-        assertThat(changed.metadata().path("title").asText()).isEqualTo("Truce");
-    }
-
     private JsonObject read(String record) throws IOException {
         Path file = Files.writeString(folder.resolve("a.json"), record.replace('\'', '"'));
         try (InputDocuments documents = InputDocuments.open(file, ReadSettings.DEFAULT)) {
             return ((InputDocument.Text) documents.next()).origin().json().orElseThrow();
         }
-    }
-
-    private static JsonObject copy(JsonObject json, String line, List<Integer> breaks) {
-        return new JsonObject(
-                line, json.id(), json.text(), json.start(), json.end(), json.before(), json.lineEnd(), breaks);
     }
 }

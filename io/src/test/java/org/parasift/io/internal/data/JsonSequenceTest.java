@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +30,8 @@ class JsonSequenceTest {
             <a>␊{'text': 'cut␊<b>␊                                => a !2 b
             {'text':␊<a>␊<b>␊                                     => !1 a b
             {'text':␊{'text':␊<a>␊<b>␊                            => !1 !2 a b
-            <a>␊[<b>,␊<c>␊<d>␊<e>␊                                => a b c d e
-            <a>␊[␊<b>␊<c>␊                                        => a b c
+            <a>␊[<b>,␊<c>␊<d>␊<e>␊                                => a b c !2 d e
+            <a>␊[␊<b>␊<c>␊                                        => a b !2 c
             {'n': 1,␊␊<a>␊<b>␊                                    => !1 a b
             {'text': 'a␊line break'}␊<b>␊                         => !1 !2 b
             {'n': 1,␊  <a>␊  <b>␊                                 => !1 a b
@@ -41,7 +40,7 @@ class JsonSequenceTest {
             {'replies': [␊  {␊  oops␊},␊  <a>␊]}␊                 => !1
             <a>␊[␊ {␊ 'n': x,␊ 'replies': [␊  <b>␊ ]␊ }␊]␊        => a !3
             <a>␊{␊ 'n': x,␊ 'replies': [␊  <b>␊ ]␊}␊              => a !2
-            <a>␊[<b>,<c>␊<d>␊                                     => a b c d
+            <a>␊[<b>,<c>␊<d>␊                                     => a b c !2 d
             {␊<a>␊<b>␊                                            => !1 a b
             <a>␊{'n': 1,␊'text': 'cut␊<b>␊                        => a !2 !3 b
             <a>␊[INFO] Done␊[1, 2]␊<b>␊                           => a !2 !3 b
@@ -112,10 +111,10 @@ class JsonSequenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[<a>", "[␊<a>,␊"})
-    void anUnclosedArrayCausesAWarning(String json) throws IOException {
-        JsonReader reader = reader(expand(json), 1);
-        assertThat(summary(records(reader))).isEqualTo("a");
-        assertThat(reader.notices().lines()).containsExactly("x: unclosed array; the file may be cut off");
+    void anUnclosedArrayFailsAfterItsRecords(String json) throws IOException {
+        List<DataRecord> records = records(reader(expand(json), 1));
+        assertThat(summary(records)).startsWith("a !");
+        assertThat(records.getLast().wrong()).contains("it may be cut off");
     }
 
     @ParameterizedTest
@@ -175,8 +174,6 @@ class JsonSequenceTest {
     }
 
     private static String original(DataRecord record) {
-        return record.json()
-                .map(JsonObject::original)
-                .orElseGet(() -> new String(Base64.getDecoder().decode(record.source()), StandardCharsets.UTF_8));
+        return new String(record.source().orElseThrow().bytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 }

@@ -14,25 +14,27 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.data.RowExcerpt;
+import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
- * Formats records as the rows of one table, whose header comes from the first record. A table without a header
+ * Formats records of any format as the rows of one table, whose header comes from the first record. A table without a header
  * stays without one, unless it gets columns that have names. Cells that are copied from a CSV or TSV file stay as they
  * are, and all others are {@linkplain FormulaEscape escaped}. Not thread-safe.
  */
-final class CleanedTable {
+final class RegularTable {
     private static final int MAX_COLUMNS = 10_000;
 
     private final boolean tabs;
@@ -64,34 +66,25 @@ final class CleanedTable {
     private final List<Supplier<String>> earlyPlaceholders = new ArrayList<>();
 
     /** Creates an empty table that appends the named result columns, or overwrites them if the input has them. */
-    CleanedTable(boolean tabs, List<String> resultNames, boolean safe) {
+    RegularTable(boolean tabs, List<String> resultNames, boolean safe) {
         this.tabs = tabs;
         this.resultNames = List.copyOf(resultNames);
         this.safe = safe;
     }
 
-    /** Returns an empty table, or null if the format is not a table. */
-    static @Nullable CleanedTable of(OutputFormat format, List<ResultColumn> results, boolean safe) {
-        boolean tabs = format == OutputFormat.TSV;
-        return tabs || format == OutputFormat.CSV
-                ? new CleanedTable(
-                        tabs, results.stream().map(ResultColumn::header).toList(), safe)
-                : null;
-    }
-
-    /** Returns the rows of a record, creating one if it is not from a table. */
+    /** Returns the rows of a record, creating one for an article that has none. A single failed JSON record has none. */
     static List<TableRow> rows(InputDocument document) {
-        if (!(document instanceof InputDocument.Text text)) {
-            return ((InputDocument.Failed) document).rows();
+        Origin origin = document.origin();
+        if (document instanceof InputDocument.Text text && origin.records().isEmpty()) {
+            return List.of(TableRow.of(
+                    new TreeMap<>(Map.of("id", text.id(), "text", text.article().text()))));
         }
-        if (!text.origin().rows().isEmpty()) {
-            return text.origin().rows();
-        }
-        return List.of(text.origin()
-                .json()
-                .map(TableRow::of)
-                .orElseGet(() -> TableRow.of(new TreeMap<>(
-                        Map.of("id", text.id(), "text", text.article().text())))));
+        boolean isPlaceholder = document instanceof InputDocument.Failed
+                && origin.row().isEmpty()
+                && origin.paragraphs().isEmpty();
+        return isPlaceholder
+                ? List.of()
+                : origin.records().stream().map(SourceRecord::asRow).toList();
     }
 
     /** Reserves columns for the fields of a record that will be written later. */
@@ -113,8 +106,8 @@ final class CleanedTable {
 
     private static boolean isConverted(InputDocument document) {
         return document instanceof InputDocument.Text text
-                && !text.origin().rows().isEmpty()
-                && text.origin().rows().get(0).source().isEmpty();
+                && text.origin().format() != Format.TEXT
+                && text.origin().row().filter(row -> row.excerpt().isEmpty()).isPresent();
     }
 
     /**
@@ -171,21 +164,20 @@ final class CleanedTable {
         return headerLine;
     }
 
-    /** Returns the header line without result columns. */
-    String plainHeader() {
+    /** Formats a record with its original values only, after the header if it is the first. */
+    String original(InputDocument document, boolean isFirst) {
         TableRow.Header target = Objects.requireNonNull(header);
-        return target.byteOrderMark() + (numbered ? "" : join(target.written()) + target.lineEnd());
-    }
-
-    /** Formats rows with their original values only. */
-    String plainLines(List<TableRow> rows, String where) {
-        String lineEnd = Objects.requireNonNull(header).lineEnd();
-        return rows.stream().map(row -> join(cells(row, where)) + lineEnd).collect(Collectors.joining());
+        StringBuilder lines = new StringBuilder();
+        if (isFirst) {
+            lines.append(target.byteOrderMark()).append(numbered ? "" : join(target.written()) + target.lineEnd());
+        }
+        rows(document).forEach(row -> lines.append(join(cells(row, document))).append(target.lineEnd()));
+        return lines.toString();
     }
 
     /** Formats a row with one value for each result column, replacing its text unless {@code text} is null. */
-    String line(TableRow row, @Nullable String text, List<String> results, String where) {
-        List<String> cells = cells(row, where);
+    String line(TableRow row, @Nullable String text, List<String> results, InputDocument document) {
+        List<String> cells = cells(row, document);
         if (text != null) {
             cells.set(textColumn(row), textCell(row, text));
         }
@@ -193,7 +185,7 @@ final class CleanedTable {
     }
 
     /** Returns the cell for a row's new text. Cleaning makes no formula, and does not escape one that the input had. */
-    private static String textCell(TableRow row, String text) {
+    static String textCell(TableRow row, String text) {
         int column = row.header().text();
         String original = cell(row, column);
         if (text.equals(row.cell(column))) {
@@ -207,20 +199,26 @@ final class CleanedTable {
         return column < row.written().size() ? row.written().get(column) : FormulaEscape.escape(row.cell(column));
     }
 
-    /** Formats a row unchanged, with one value for each result column. */
-    String line(TableRow row, List<String> results, String where) {
-        return format(cells(row, where), results);
-    }
-
-    /** Formats a record that could not be cleaned and is not a row. Its id is written if the table has a column for it. */
-    String failed(String id, Map<String, String> fields, List<String> results) {
+    /**
+     * Formats a failed record that is not a row, with its id and those of its fields that the table has. Before the first row
+     * it returns an empty string, and {@link #begin} writes the record after the header.
+     */
+    String placeholder(InputDocument failure, List<String> results) {
         if (header == null) {
-            earlyPlaceholders.add(() -> failed(id, fields, results));
+            earlyPlaceholders.add(() -> placeholder(failure, results));
             return "";
         }
-        Map<String, String> cells = new HashMap<>(fields);
-        idColumn().ifPresent(key -> cells.putIfAbsent(key, id));
-        return placeholder(cells, results);
+        Map<String, String> fields = new HashMap<>();
+        failure.origin().json().map(JsonObject::asRow).ifPresent(row -> {
+            for (int i = 0; i < row.cells().size(); i++) {
+                fields.putIfAbsent(row.header().names().get(i), row.cell(i));
+            }
+        });
+        idColumn().ifPresent(key -> fields.putIfAbsent(key, failure.id()));
+
+        List<String> cells = new ArrayList<>();
+        keys.forEach(key -> cells.add(FormulaEscape.escape(fields.getOrDefault(key, ""))));
+        return format(cells, results);
     }
 
     private Optional<String> idColumn() {
@@ -237,28 +235,6 @@ final class CleanedTable {
         return header == null && !earlyPlaceholders.isEmpty()
                 ? Optional.of(new TableRow.Header(List.of("id", "text"), 1, ',', "\n", ""))
                 : Optional.empty();
-    }
-
-    /**
-     * Formats a record that is not a row, with those of its fields that the table has. Before the first row it returns
-     * an empty string, and {@link #begin} writes the record after the header.
-     */
-    String placeholder(Map<String, String> fields, List<String> results) {
-        if (header == null) {
-            earlyPlaceholders.add(() -> placeholder(fields, results));
-            return "";
-        }
-        List<String> cells = new ArrayList<>();
-        keys.forEach(key -> cells.add(FormulaEscape.escape(fields.getOrDefault(key, ""))));
-        return format(cells, results);
-    }
-
-    /** Returns the length of the result columns at the end of an article's line, including their separators. */
-    int resultsLength(List<String> results) {
-        return results.stream()
-                .mapToInt(
-                        cell -> 1 + quote(FormulaEscape.escape(cell), separator).length())
-                .sum();
     }
 
     private String format(List<String> cells, List<String> results) {
@@ -281,17 +257,6 @@ final class CleanedTable {
         return join(cells) + Objects.requireNonNull(header).lineEnd();
     }
 
-    /** Returns the offset of the text cell in the line of a row that has this table's columns. */
-    int textOffset(TableRow row) {
-        return IntStream.range(0, row.header().text())
-                .map(i -> quote(cell(row, i), separator).length() + 1)
-                .sum();
-    }
-
-    char separator() {
-        return separator;
-    }
-
     /** Returns where a row's text goes: to the column of its own name if the row also has this table's text column. */
     private int textColumn(TableRow row) {
         TableRow.Header target = Objects.requireNonNull(header);
@@ -304,7 +269,7 @@ final class CleanedTable {
     }
 
     /** Returns a row's cells in the order of this table's columns. */
-    private List<String> cells(TableRow row, String where) {
+    private List<String> cells(TableRow row, InputDocument document) {
         TableRow.Header target = Objects.requireNonNull(header);
         if (row.header().selectors().equals(target.names())) {
             List<String> same = new ArrayList<>(row.cells().size() + resultNames.size());
@@ -330,7 +295,7 @@ final class CleanedTable {
             String column = "column "
                     + MalformedDataException.quote(values.keySet().iterator().next());
             throw new InvalidInputException(
-                    where,
+                    document.origin().file() + ": " + document.id(),
                     0,
                     column,
                     "only the columns of the first record; read from a file instead of a pipe, or use --to jsonl");
@@ -341,24 +306,9 @@ final class CleanedTable {
     private String join(List<String> cells) {
         StringJoiner quoted = new StringJoiner(String.valueOf(separator));
         for (String cell : cells) {
-            quoted.add(quote(cell, separator));
+            quoted.add(RowExcerpt.quote(cell, separator));
         }
         String line = quoted.toString();
         return cells.size() == 1 && line.isBlank() ? '"' + line + '"' : line;
-    }
-
-    /** Quotes only where RFC 4180 requires it. Commons CSV quotes more, and TSV readers take needless quotes for text. */
-    static String quote(String cell, char separator) {
-        boolean plain = cell.indexOf(separator) < 0
-                && cell.indexOf('"') < 0
-                && cell.indexOf('\n') < 0
-                && cell.indexOf('\r') < 0;
-        return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
-    }
-
-    static String unquote(String cell) {
-        return cell.length() > 1 && cell.startsWith("\"")
-                ? cell.substring(1, cell.length() - 1).replace("\"\"", "\"")
-                : cell;
     }
 }

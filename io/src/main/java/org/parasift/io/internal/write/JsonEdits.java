@@ -1,0 +1,88 @@
+package org.parasift.io.internal.write;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.JsonSpan;
+import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.json.JsonStrings;
+
+/** Edits the source of a JSON object: it replaces the text, and sets the member with Parasift's results. */
+final class JsonEdits {
+    static final String RESULTS = "parasift";
+
+    /** The new name of a user's own member that is named like the results. */
+    static final String DISPLACED = RESULTS + ".1";
+
+    private static final String KEY = '"' + RESULTS + '"';
+    private static final Pattern EARLIER_RESULT = Pattern.compile("(?s)\\{.*\"status\"\\s*+:\\s*+\"(ok|error)\"");
+
+    private JsonEdits() {}
+
+    /** Edits an object that is one of an article's records. The source is its line, or the same with line breaks. */
+    static String apply(JsonObject object, String source, Origin origin, int record, Edit edit) {
+        String text = edit.textOf(origin, record);
+        Optional<Edit.Cleaned> whole =
+                edit.cleaned().filter(_ -> origin.paragraphs().isEmpty());
+        return withResults(withText(object, source, text, whole), mayHaveResults(object), edit.results());
+    }
+
+    /** Edits an object on one line, replacing its text if one is given. */
+    static String apply(JsonObject object, Optional<String> text, String results) {
+        String edited = withText(object, object.line(), text.orElse(null), Optional.empty());
+        return withResults(edited, mayHaveResults(object), results);
+    }
+
+    private static String withText(
+            JsonObject object, String source, @Nullable String text, Optional<Edit.Cleaned> whole) {
+        if (text == null || text.equals(object.text())) {
+            return source;
+        }
+        String old = source.substring(object.start(), object.end());
+        String value = old.startsWith("\"") ? JsonStrings.quoteLike(text, old) : TextParts.edit(old, text, whole);
+        return source.substring(0, object.start()) + value + source.substring(object.end());
+    }
+
+    /** The text is most of the line, and cannot hold a member of the record. */
+    private static boolean mayHaveResults(JsonObject object) {
+        return object.line().lastIndexOf(KEY, object.start()) >= 0
+                || object.line().indexOf(KEY, object.end()) >= 0;
+    }
+
+    /** Replaces the results of an earlier run, so that no key appears twice, or else appends the member. */
+    private static String withResults(String object, boolean mayHaveResults, String results) {
+        Optional<JsonSpan> earlier = mayHaveResults
+                ? JsonSpan.childrenOf(object).stream()
+                        .filter(member -> object.startsWith(KEY, member.start()))
+                        .findFirst()
+                : Optional.empty();
+        if (earlier.isEmpty()) {
+            return append(object, results);
+        }
+        JsonSpan member = earlier.get();
+        if (EARLIER_RESULT.matcher(member.valueIn(object)).lookingAt()) {
+            return object.substring(0, member.valueStart()) + results + object.substring(member.end());
+        }
+        String renamed = object.substring(0, member.start())
+                + JsonObject.quote(DISPLACED)
+                + object.substring(member.start() + KEY.length());
+        return append(renamed, results);
+    }
+
+    /** Appends the member after the last one, on a line of its own if the first has one. */
+    private static String append(String object, String results) {
+        int end = object.length() - 1;
+        while (object.charAt(end - 1) <= ' ') {
+            end--;
+        }
+        int first = 1;
+        while (object.charAt(first) <= ' ') {
+            first++;
+        }
+        String indent = object.substring(1, first);
+        String comma = "{,".indexOf(object.charAt(end - 1)) >= 0 ? "" : ",";
+        return object.substring(0, end) + comma + (indent.contains("\n") ? indent : " ") + KEY + ": " + results
+                + object.substring(end);
+    }
+}

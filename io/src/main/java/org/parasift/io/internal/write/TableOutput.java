@@ -1,0 +1,172 @@
+package org.parasift.io.internal.write;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.data.RowExcerpt;
+import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
+
+/** Writes records as CSV or TSV: a copy of one such file with edits, or else a {@link RegularTable}. */
+final class TableOutput implements RecordWriter {
+    private final OutputTarget target;
+    private final List<String> columns;
+    private final boolean csvSafe;
+    private final RegularTable table;
+    private final RowOrder order = new RowOrder();
+
+    /** The places of Parasift's columns in a copy; null until a row has been edited. */
+    private volatile @Nullable Columns places;
+
+    /** The lines of a copy up to its first row; null if the output is no copy. */
+    private @Nullable String copiedHead;
+
+    /** The index of each of Parasift's columns that the input has from an earlier run, or -1. */
+    private record Columns(List<String> header, List<Integer> earlier) {}
+
+    /** Creates an output that appends the named columns, or overwrites them if the input has them. */
+    TableOutput(OutputTarget target, List<String> columns, boolean csvSafe) {
+        this.target = target;
+        this.columns = List.copyOf(columns);
+        this.csvSafe = csvSafe;
+        this.table = new RegularTable(target.format() == OutputFormat.TSV, columns, csvSafe);
+    }
+
+    RegularTable table() {
+        return table;
+    }
+
+    @Override
+    public Supplier<String> prepare(InputDocument document, Edit edit) {
+        Origin origin = document.origin();
+        List<TableRow> rows = RegularTable.rows(document);
+        if (rows.isEmpty()) {
+            return () -> table.placeholder(document, edit.cells());
+        }
+        boolean copies = copies(origin, rows.getFirst());
+        List<Supplier<String>> lines = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            lines.add(prepare(document, rows.get(i), edit.textOf(origin, i), edit, copies));
+        }
+        return () -> {
+            String head = table.begin(document, rows);
+            if (copies && copiedHead == null) {
+                copiedHead = before(rows.getFirst());
+            }
+            return (copies ? "" : head)
+                    + order.addAll(target.scope() == OutputTarget.Scope.ONE_RECORD ? Origin.NONE : origin, lines);
+        };
+    }
+
+    /** A table without a header gets one for added columns, and a single column gets quotes for the new separators. */
+    private boolean copies(Origin origin, TableRow first) {
+        TableRow.Header header = first.header();
+        return first.excerpt().isPresent()
+                && !csvSafe
+                && target.copiesTable(origin, header.separator())
+                && (columns.isEmpty() || (!header.isAbsent() && header.names().size() > 1));
+    }
+
+    private Supplier<String> prepare(
+            InputDocument document, TableRow row, @Nullable String text, Edit edit, boolean copies) {
+        String before = copies ? before(row) : "";
+        RowExcerpt excerpt = row.excerpt().orElse(null);
+        boolean isUndecodable = document instanceof InputDocument.Failed && excerpt != null && !excerpt.isText();
+        // Such a row has lost cells, so it is written only if a column marks it as failed.
+        if (edit.omits() || (isUndecodable && columns.isEmpty())) {
+            return () -> before;
+        }
+        if (!copies || excerpt == null || isUndecodable || !excerpt.hasRow()) {
+            return () -> before + table.line(row, text, edit.cells(), document);
+        }
+        String line = before + edited(row, excerpt, text, edit.cells());
+        return () -> line;
+    }
+
+    private String edited(TableRow row, RowExcerpt excerpt, @Nullable String text, List<String> results) {
+        Map<Integer, String> replaced = new HashMap<>();
+        if (text != null && !text.equals(row.text())) {
+            replaced.put(row.header().text(), RegularTable.textCell(row, text));
+        }
+        List<String> added = new ArrayList<>();
+        List<Integer> earlier = earlier(row.header());
+        for (int i = 0; i < columns.size(); i++) {
+            String cell = FormulaEscape.escape(results.get(i));
+            if (earlier.get(i) < 0) {
+                added.add(cell);
+            } else {
+                replaced.put(earlier.get(i), cell);
+            }
+        }
+        return excerpt.with(replaced, row.header().names().size(), added);
+    }
+
+    private List<Integer> earlier(TableRow.Header header) {
+        Columns known = places;
+        if (known == null || !known.header.equals(header.names())) {
+            known = new Columns(
+                    header.names(), columns.stream().map(header.keys()::indexOf).toList());
+            places = known;
+        }
+        return known.earlier;
+    }
+
+    /** Returns the lines before a row, with the added columns in each header and each row of empty cells. */
+    private String before(TableRow row) {
+        RowExcerpt.Gap gap = row.excerpt().orElseThrow().before();
+        if (gap.text().isEmpty() || columns.isEmpty()) {
+            return gap.text();
+        }
+        char separator = row.header().separator();
+        StringBuilder names = new StringBuilder();
+        StringBuilder blanks = new StringBuilder();
+        List<Integer> earlier = earlier(row.header());
+        for (int i = 0; i < columns.size(); i++) {
+            if (earlier.get(i) < 0) {
+                names.append(separator).append(RowExcerpt.quote(columns.get(i), separator));
+                blanks.append(separator);
+            }
+        }
+        StringBuilder lines = new StringBuilder();
+        int copied = 0;
+        for (int end : gap.headerEnds()) {
+            lines.append(gap.text(), copied, end).append(names);
+            copied = end;
+        }
+        lines.append(gap.text(), copied, gap.text().length());
+        return Pattern.compile("(?m)^" + Pattern.quote(String.valueOf(separator)) + "++$")
+                .matcher(lines)
+                .replaceAll("$0" + Matcher.quoteReplacement(blanks.toString()));
+    }
+
+    @Override
+    public boolean remembers(InputDocument document, boolean mayOmit) {
+        return order.wouldWait(document.origin());
+    }
+
+    /** Returns the lines up to the first row, or an empty string if there is no row so far. */
+    String head() {
+        return copiedHead != null ? copiedHead : table.headerLine();
+    }
+
+    @Override
+    public String end(Optional<TableRow.Header> header, String rest) {
+        if (copiedHead != null) {
+            // A last header would lack the added columns, and so be read as a malformed row.
+            return order.flush() + (columns.isEmpty() || rest.isBlank() ? rest : "");
+        }
+        return header.or(table::headerOfPlaceholders)
+                        .map(names -> table.begin(names, false))
+                        .orElse("")
+                + order.flush();
+    }
+}
