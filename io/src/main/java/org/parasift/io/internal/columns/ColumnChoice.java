@@ -119,13 +119,14 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
             if (isPlain(survey)) {
                 return Evidence.PLAIN;
             }
-            if (named.isEmpty() || (labelled && !has(Field.LABEL))) {
+            Optional<ColumnProfile> label = survey.find(Field.LABEL, columns());
+            if (named.isEmpty() || (labelled && label.isEmpty() && !has(Field.LABEL))) {
                 return Evidence.NONE; // reading fails, and leads to a ColumnGuess
             }
             // Where a field is empty, the reader itself may find the page in another format.
             boolean isFound = !named.get().holdsTexts() && file.yieldsProse(columns());
             Evidence evidence = isFound ? Evidence.NONE : chooseText(survey, named.get());
-            survey.find(Field.LABEL, columns()).ifPresent(label -> checkLabel(survey, label));
+            label.ifPresent(column -> checkLabel(survey, column));
             return evidence;
         }
 

@@ -17,6 +17,7 @@ import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.JsonMembers;
+import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
 
@@ -31,8 +32,12 @@ final class ColumnSurvey {
 
     private final Map<String, ColumnProfile> columns = new LinkedHashMap<>();
     private final List<Map<String, String>> firstRows = new ArrayList<>();
-    private boolean hasHeader = true;
-    private char separator;
+    private Optional<TableRow.Header> layout = Optional.empty();
+
+    /** The header of the last row, which may change with the sheet, and the names that select its columns. */
+    private List<String> header = List.of();
+
+    private List<String> selectors = List.of();
     private long rows;
     private long chars;
 
@@ -41,22 +46,8 @@ final class ColumnSurvey {
     /** Reads records until there are enough. There are no columns if the file lacks a requested one. */
     static ColumnSurvey of(TableSource source, Map<Field, String> requested, Predicate<ColumnSurvey> isEnough) {
         ColumnSurvey survey = new ColumnSurvey();
-        int unread = source.read(requested, reader -> survey.addRecords(reader, isEnough))
-                .orElse(0);
-        if (unread < survey.rows || unread == 0) {
-            return survey;
-        }
-        ColumnSurvey members = new ColumnSurvey();
-        source.read(requested, reader -> {
-            reader.readMembers(record -> {
-                members.add(record);
-                if (isEnough.test(members)) {
-                    throw new MalformedDataException(0, "enough");
-                }
-            });
-            return members;
-        });
-        return members;
+        return source.read(requested, reader -> survey.addRecords(reader, isEnough))
+                .orElse(survey);
     }
 
     /** Reads a file whose columns are unknown. */
@@ -106,33 +97,31 @@ final class ColumnSurvey {
         return longest;
     }
 
-    /** Returns the number of records whose fields the reader does not give. */
-    private int addRecords(DataReader reader, Predicate<ColumnSurvey> isEnough) throws IOException {
-        hasHeader = reader.header().filter(TableRow.Header::isAbsent).isEmpty();
-        separator = reader.header().map(TableRow.Header::separator).orElse(',');
-        List<String> header = List.of();
-        List<String> names = List.of();
-        int unread = 0;
-        for (DataRecord record = next(reader); record != null && unread < SAMPLE_ROWS; record = next(reader)) {
-            Optional<TableRow> row =
-                    record.wrong().isEmpty() && record.json().isEmpty() ? record.row() : Optional.empty();
-            if (record.wrong().isEmpty() && record.json().isPresent()) {
-                add(JsonMembers.values(record.json().get().tree()));
-            } else if (row.isPresent() && reader.header().isPresent()) {
-                if (!header.equals(row.get().header().names())) {
-                    header = row.get().header().names();
-                    names = selectors(header);
-                }
-                add(values(names, row.get()));
-            } else {
-                unread += reader.header().isEmpty() ? 1 : 0;
-                continue;
+    private ColumnSurvey addRecords(DataReader reader, Predicate<ColumnSurvey> isEnough) throws IOException {
+        layout = reader.header();
+        long count = 0;
+        DataRecord record = next(reader);
+        while (record != null) {
+            // The reader unwraps only records with a text that it knows, so the only object of a file may be a wrapper.
+            boolean mayWrap = count++ == 0
+                    && record.json().isPresent()
+                    && record.value(Field.TEXT).isEmpty();
+            DataRecord second = mayWrap ? next(reader) : null;
+            boolean isWellFormed = record.wrong().isEmpty() && layout.isPresent();
+            switch (record.source().orElse(null)) {
+                case JsonObject object
+                when mayWrap && second == null ->
+                    JsonMembers.recordsIn(object.tree())
+                            .map(JsonMembers::values)
+                            .forEach(this::add);
+                case JsonObject object -> add(JsonMembers.values(object.tree()));
+                case TableRow row when isWellFormed -> add(values(row));
+                case null, default -> {} // the run reports a record that cannot be read
             }
-            if (isEnough.test(this)) {
-                break;
-            }
+            boolean isDone = rows > 0 ? isEnough.test(this) : count >= SAMPLE_ROWS;
+            record = isDone ? null : mayWrap ? second : next(reader);
         }
-        return unread;
+        return this;
     }
 
     /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
@@ -145,21 +134,20 @@ final class ColumnSurvey {
     }
 
     /** A column whose name is blank or repeated is selected by its position. */
-    private static List<String> selectors(List<String> header) {
-        List<String> names = header.stream().map(String::strip).toList();
-        Map<String, Long> uses = names.stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
-        List<String> selectors = new ArrayList<>();
-        for (String name : names) {
-            boolean selects = !name.isEmpty() && uses.getOrDefault(name, 0L) == 1;
-            selectors.add(selects ? name : Integer.toString(selectors.size() + 1));
+    private Map<String, String> values(TableRow row) {
+        if (!header.equals(row.header().names())) {
+            header = row.header().names();
+            Map<String, Long> uses =
+                    header.stream().collect(Collectors.groupingBy(String::strip, Collectors.counting()));
+            selectors = new ArrayList<>();
+            for (String name : header) {
+                boolean selects = !name.isBlank() && uses.getOrDefault(name.strip(), 0L) == 1;
+                selectors.add(selects ? name.strip() : Integer.toString(selectors.size() + 1));
+            }
         }
-        return selectors;
-    }
-
-    private static Map<String, String> values(List<String> names, TableRow row) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-            values.put(names.get(i), row.cell(i));
+        for (int i = 0; i < selectors.size(); i++) {
+            values.put(selectors.get(i), row.cell(i));
         }
         return values;
     }
@@ -235,11 +223,11 @@ final class ColumnSurvey {
 
     /** Returns false if the columns have only numbers. */
     boolean hasHeader() {
-        return hasHeader;
+        return layout.filter(TableRow.Header::isAbsent).isEmpty();
     }
 
     boolean isTabSeparated() {
-        return separator == '\t';
+        return layout.filter(first -> first.separator() == '\t').isPresent();
     }
 
     /** Returns the columns that can be the text, the most likely first. */

@@ -14,7 +14,6 @@ import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.JsonReader;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
@@ -135,8 +134,7 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
         try (InputStream file = bytes.open();
                 DataReader reader =
                         DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {
-            return Optional.of(
-                    reading.from(reader instanceof JsonReader objects ? objects.withBlankTexts(true) : reader));
+            return Optional.of(reading.from(reader));
         } catch (MalformedDataException | IOException e) {
             return Optional.empty();
         }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one file in order. Not thread-safe. */
@@ -91,12 +90,6 @@ public abstract class DataReader implements Closeable {
             throw new MalformedDataException(line + e.line() - 1, String.valueOf(e.getMessage()));
         }
     }
-
-    /**
-     * Passes on all fields of each JSON record by path, even if it has no text. Call it instead of {@link #next}. Readers
-     * of other formats pass on nothing.
-     */
-    public void readMembers(Consumer<Map<String, String>> records) throws IOException {}
 
     /** {@return the header, if the file is a table} */
     public Optional<TableRow.Header> header() {

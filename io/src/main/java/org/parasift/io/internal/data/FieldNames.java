@@ -5,9 +5,11 @@ import static org.parasift.io.internal.data.MalformedDataException.quote;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -191,7 +193,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         if (alike != NONE || isNamed(field)) {
             return alike;
         }
-        for (String other : field.others()) {
+        Set<String> present = new HashSet<>(plain);
+        for (String other : field.others().stream().filter(present::contains).toList()) {
             // An index before the article column is the row number that pandas adds.
             boolean ofRows = field == Field.PARAGRAPH
                     && other.equals("index")

@@ -1,52 +1,24 @@
 package org.parasift.io.internal.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads all members of JSON records whose text field is not known yet. */
+/** Gives all members of JSON records as values by path, such as {@code meta.topic}. */
 public final class JsonMembers {
     private static final int MAX_DEPTH = 4;
 
     private JsonMembers() {}
 
-    /** Passes on the values of each readable record by path, such as {@code meta.topic}. */
-    static void read(ByteWindow window, RecordOptions options, Consumer<Map<String, String>> records)
-            throws IOException {
-        JsonSequence objects = new JsonSequence(window, options, new Notices(), "");
-        List<JsonNode> first = new ArrayList<>();
-        long count = 0;
-        while (objects.advance()) {
-            objects.takeBetween();
-            Optional<JsonNode> object = objects.problem().isEmpty() ? parse(window, objects.end()) : Optional.empty();
-            if (count++ == 0) {
-                object.ifPresent(first::add); // it may turn out to hold all records
-            } else {
-                first.forEach(record -> records.accept(values(record)));
-                first.clear();
-                object.map(JsonMembers::values).ifPresent(records);
-            }
+    /** Returns the records in an object without a known text: a table of pandas, records by key, or a wrapped list. */
+    public static Stream<? extends JsonNode> recordsIn(JsonNode object) {
+        if (JsonRows.names(object).stream()
+                .anyMatch(name -> TextField.isName(name) && !object.path(name).isContainerNode())) {
+            return Stream.of(object); // its text is only null or a number
         }
-        first.stream().flatMap(JsonMembers::recordsIn).map(JsonMembers::values).forEach(records);
-    }
-
-    private static Optional<JsonNode> parse(ByteWindow window, int end) {
-        try {
-            return Optional.of(JsonSyntax.tree(TextDecoder.replacing().decode(window.bytes(), window.start(), end, 0)));
-        } catch (MalformedDataException e) {
-            return Optional.empty(); // the reader of the records reports it
-        }
-    }
-
-    /** Returns the records in the only object of a file: a table of pandas, records by key, or a wrapped list. */
-    private static Stream<? extends JsonNode> recordsIn(JsonNode object) {
         String anyColumn = JsonRows.names(object).stream().findFirst().orElse("");
         Optional<JsonTable> table =
                 JsonTable.of(object.toString(), object, new FieldNames(Map.of(Field.TEXT, anyColumn)));

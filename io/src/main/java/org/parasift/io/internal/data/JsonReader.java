@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonExcerpt.Layout;
@@ -183,11 +182,6 @@ public final class JsonReader extends DataReader {
         }
     }
 
-    @Override
-    public void readMembers(Consumer<Map<String, String>> records) throws IOException {
-        JsonMembers.read(window, options, records);
-    }
-
     /** Adds the records of the current object, or opens it if it is a wrapper. */
     private void readObject() throws IOException {
         String body = parsedLine != null ? parsedLine.source() : decode(objects.end(), 0, objects.line());
@@ -296,7 +290,7 @@ public final class JsonReader extends DataReader {
         JsonObject object = new JsonObject(line, text, found.start(), found.end(), keyMember, excerpt, row);
         if (found.text() == null) {
             return labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))
-                    ? new DataRecord(objects.line(), number(row.isPresent()), fields.others(found), "")
+                    ? new DataRecord(objects.line(), number(row.isPresent()), fields.others(found), "", object)
                     : failed(fields.failure(found), id, object);
         }
 

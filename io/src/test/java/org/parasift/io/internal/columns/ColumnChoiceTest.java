@@ -63,6 +63,7 @@ class ColumnChoiceTest {
             24 | title,text       | TEXT,                | -        | 'text' is empty; the text may be in 'title'
             1  | ``               | {"text": "42"}       | -        | -
             1  | ``               | {"text": null, "title": "A short title", "maintext": "TEXT"} | maintext | 'text' is empty
+            1  | ``               | {"text": null, "maintext": "TEXT", "images": [{"alt": "A"}]} | maintext | 'text' is empty
             1  | ``               | {"text": "", "html": "<p>TEXT</p>"}                          | -        | may be in 'html'
             1  | ``               | {"html": "", "markdown": "TEXT"}                             | -        | -
             """)
