@@ -3,6 +3,7 @@ package org.parasift.cli.command.cleaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.io.document.OutputFormat;
@@ -32,6 +33,7 @@ final class WholeJsonFile {
     private final List<InputDocument> skipped = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
     private final List<String> log = new ArrayList<>();
+    private final CRC32C original = new CRC32C();
     private InputDocument.@Nullable Text first;
 
     /** The input file and its name in the folder; empty between files. */
@@ -107,6 +109,9 @@ final class WholeJsonFile {
             text.append(entry.text());
             log.add(entry.log());
         }
+        if (options.logged()) {
+            original.update(RemovedRecord.source(document));
+        }
     }
 
     boolean isComplete() {
@@ -122,7 +127,7 @@ final class WholeJsonFile {
         } else if (first == null) {
             result = new Unreadable(String.join("", log));
         } else {
-            String lines = options.logged() ? RemovedRecord.ofFile(log, end.log(), name) : "";
+            String lines = options.logged() ? RemovedRecord.ofFile(log, end.log(), name, original.getValue()) : "";
             result = new Cleaned(first, new Entry(text + end.text(), lines));
         }
         forget();
@@ -146,6 +151,7 @@ final class WholeJsonFile {
         skipped.clear();
         text.setLength(0);
         log.clear();
+        original.reset();
         first = null;
         source = "";
         size = 0;

@@ -38,7 +38,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
  *
  * <p>In a table or JSON, {@code written} is the length of the record's output, and its {@linkplain Differences edits} rebuild the
  * original. A last line has the input after the last record as {@code before}. In a folder, {@code more} says that the next line
- * belongs to the same file, and the last of such lines may have the checksum of the whole original as {@code whole}. {@link
+ * belongs to the same file, and the last of such lines has the checksum of the whole original as {@code whole}. {@link
  * OriginalText} reads the fields that releases up to 2.0.0 wrote instead of edits, and {@link RemovalLog} adds {@code replaced}.
  */
 public final class RemovedRecord {
@@ -163,7 +163,7 @@ public final class RemovedRecord {
     }
 
     /** Returns the bytes that restoring a record must produce: its part of the file, or else its text. */
-    static byte[] source(InputDocument document) {
+    public static byte[] source(InputDocument document) {
         Origin origin = document.origin();
         if (!origin.line().isEmpty()) {
             return Base64.getDecoder().decode(origin.line());
@@ -221,11 +221,12 @@ public final class RemovedRecord {
                 : new JsonWriter().put("before", rest).put("written", written) + "\n";
     }
 
-    /** Joins the log lines of the records of one file in a folder, and adds a last line with the file's name. */
-    public static String ofFile(List<String> lines, String last, String file) {
+    /** Joins the log lines of the records of one file in a folder, and adds a last line with its name and the CRC-32C of its original. */
+    public static String ofFile(List<String> lines, String last, String file, long checksum) {
         StringBuilder log = new StringBuilder();
         lines.forEach(line -> log.append(with(line, new JsonWriter().putJson("more", "true"))));
         String end = last.isEmpty() ? new JsonWriter().put("before", "").put("written", 0) + "\n" : last;
-        return log.append(with(end, new JsonWriter().put("file", file))).toString();
+        return log.append(with(end, new JsonWriter().put("file", file).put("whole", checksum)))
+                .toString();
     }
 }

@@ -146,7 +146,7 @@ public final class Restorer {
             rebuilds = false;
         }
         if (records.size() > 1 && rebuilds) {
-            return RemovedRecord.with(log, new JsonWriter().put("whole", RemovedRecord.checksum(original)));
+            return log;
         }
         String line = records.size() == 1
                 ? log
