@@ -55,8 +55,15 @@ public abstract class DataReader implements Closeable {
         return this;
     }
 
-    /** Returns whether no complete line of data follows an index of the window, and no more input is ready. */
+    /** Returns whether no more input is ready, and no complete line of data follows an index of the window. */
     boolean isIdle(int from) {
+        try {
+            if (window.ended() || window.input().available() > 0) {
+                return false;
+            }
+        } catch (IOException e) {
+            return false; // the next read reports it
+        }
         boolean hasData = false;
         for (int i = from; i < window.end(); i++) {
             byte next = window.bytes()[i];
@@ -65,11 +72,7 @@ public abstract class DataReader implements Closeable {
             }
             hasData |= " \t\r\n,]}".indexOf(next) < 0;
         }
-        try {
-            return !window.ended() && window.input().available() == 0;
-        } catch (IOException e) {
-            return false; // the next read reports it
-        }
+        return true;
     }
 
     /** Returns the charset that reproduces the bytes of the last record. */

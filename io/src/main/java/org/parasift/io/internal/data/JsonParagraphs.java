@@ -64,8 +64,11 @@ public final class JsonParagraphs {
         return parts.strings;
     }
 
+    /** Parts that are all empty, as after cleaning, are still a text: a blank line. */
     private static String join(JsonNode value) {
-        return new JsonParagraphs().text(value, false);
+        JsonParagraphs parts = new JsonParagraphs();
+        String text = parts.text(value, false);
+        return text.isEmpty() && !parts.strings.isEmpty() ? "\n" : text;
     }
 
     private static Set<String> words(String words) {
@@ -111,21 +114,13 @@ public final class JsonParagraphs {
         return any(array, part -> RUNS.contains(type(part)) && !isArticle(part));
     }
 
-    /** Returns whether a text in parts has nothing but empty strings, nulls and media blocks, as after all of it was removed. */
-    static boolean isEmpty(JsonNode value) {
-        if (!value.isArray()) {
-            return hasOnlyBlankParts(value);
-        }
+    /** Returns whether an array has nothing but empty strings, nulls and media blocks. */
+    static boolean isEmpty(JsonNode array) {
         return !any(
-                value,
+                array,
                 part -> part.isValueNode()
                         ? !part.asText("").isBlank()
-                        : !MEDIA.matcher(type(part)).matches() && !hasOnlyBlankParts(part));
-    }
-
-    private static boolean hasOnlyBlankParts(JsonNode value) {
-        List<JsonNode> parts = stringsOf(value);
-        return !parts.isEmpty() && parts.stream().allMatch(part -> part.asText().isBlank());
+                        : !MEDIA.matcher(type(part)).matches());
     }
 
     private static boolean any(JsonNode array, Predicate<JsonNode> test) {

@@ -137,7 +137,7 @@ public final class JsonReader extends DataReader {
     }
 
     private boolean isIdle() {
-        return ready.isEmpty() && isIdle(objects.next());
+        return ready.isEmpty() && !objects.hasMoreInWrapper() && isIdle(objects.next());
     }
 
     private @Nullable DataRecord read() throws IOException {

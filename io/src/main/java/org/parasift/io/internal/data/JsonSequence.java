@@ -421,6 +421,11 @@ final class JsonSequence {
         return head.isEmpty() && (!ended || size > 0);
     }
 
+    /** Returns whether an open wrapper has another object, which has then arrived. */
+    boolean hasMoreInWrapper() {
+        return wrappers.stream().anyMatch(wrapper -> wrapper.starts.hasNext());
+    }
+
     /** Returns whether the piece is part of a wrapper. */
     boolean isInWrapper() {
         return !wrappers.isEmpty();

@@ -2,10 +2,12 @@ package org.parasift.io.internal.data;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A row as it appears in a CSV or TSV file, with the lines between the previous row and this one. Immutable. */
@@ -23,10 +25,15 @@ public final class RowExcerpt {
     /**
      * The lines that are not records, such as a title, the header and blank lines.
      *
-     * @param headerEnds the offset in the text at which the line terminator of each header begins
+     * @param bytes their bytes as ISO 8859-1
+     * @param headerEnds the offset at which the line terminator of each header begins
      */
-    public record Gap(String text, List<Integer> headerEnds) {
+    record Gap(String bytes, List<Integer> headerEnds) {
         static final Gap NONE = new Gap("", List.of());
+
+        String text(int from, int to) {
+            return new String(bytes.substring(from, to).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        }
     }
 
     /** Creates an excerpt, whose row is null if it was too large to keep. */
@@ -36,8 +43,25 @@ public final class RowExcerpt {
         this.separator = separator;
     }
 
-    public Gap before() {
-        return before;
+    /** Returns the lines before the row, with more columns in each header and in each row of empty cells. */
+    public String before(List<String> addedColumns) {
+        if (before.bytes.isEmpty() || addedColumns.isEmpty()) {
+            return before.text(0, before.bytes.length());
+        }
+        String names = addedColumns.stream()
+                .map(name -> separator + quote(name, separator))
+                .collect(Collectors.joining());
+        StringBuilder lines = new StringBuilder();
+        int copied = 0;
+        for (int end : before.headerEnds) {
+            lines.append(before.text(copied, end)).append(names);
+            copied = end;
+        }
+        lines.append(before.text(copied, before.bytes.length()));
+        String one = String.valueOf(separator);
+        return Pattern.compile("(?m)^(?:" + Pattern.quote(one) + ")++$")
+                .matcher(lines)
+                .replaceAll("$0" + Matcher.quoteReplacement(one.repeat(addedColumns.size())));
     }
 
     /** Returns whether the row was small enough to keep. */
@@ -51,14 +75,8 @@ public final class RowExcerpt {
     }
 
     byte[] bytes(Charset charset) {
-        byte[] own = row == null ? new byte[0] : row.bytes();
-        if (!charset.equals(StandardCharsets.UTF_8)) {
-            return (before.text + new String(own, StandardCharsets.UTF_8)).getBytes(charset);
-        }
-        byte[] gap = before.text.getBytes(StandardCharsets.UTF_8);
-        byte[] all = Arrays.copyOf(gap, gap.length + own.length);
-        System.arraycopy(own, 0, all, gap.length, own.length);
-        return all;
+        byte[] all = (before.bytes + (row == null ? "" : row.source())).getBytes(StandardCharsets.ISO_8859_1);
+        return charset.equals(StandardCharsets.UTF_8) ? all : new String(all, StandardCharsets.UTF_8).getBytes(charset);
     }
 
     /**

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ public final class TableReader extends DataReader {
     private int width;
     private int shift;
 
-    /** The lines since the last record, and where the headers among them end. */
+    /** The bytes since the last record as ISO 8859-1, and where the headers among them end. */
     private final StringBuilder skipped = new StringBuilder();
 
     private final List<Integer> headerEnds = new ArrayList<>();
@@ -67,8 +66,8 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = header.firstRow().isPresent() ? width : named(header.names());
-        skipped.append(window.input().isMarked() ? "\uFEFF" : "");
-        skip(Arrays.copyOf(window.bytes(), window.start()), header.firstRow().isEmpty());
+        skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "");
+        skip(window.raw(0, window.start()), header.firstRow().isEmpty());
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
@@ -114,7 +113,7 @@ public final class TableReader extends DataReader {
 
     @Override
     public String rest() {
-        return skipped.toString();
+        return new String(skipped.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     private @Nullable DataRecord read() throws IOException {
@@ -144,16 +143,16 @@ public final class TableReader extends DataReader {
                         : record(row, begin, wrong, row.count() - 1);
             }
             if (skipped.length() <= options.largest()) {
-                skip(row.bytes(), isHeader);
+                skip(row.source(), isHeader);
             }
         }
         return null;
     }
 
     /** Keeps lines that are not records for the excerpt of the next one. */
-    private void skip(byte[] lines, boolean endsWithHeader) {
+    private void skip(String lines, boolean endsWithHeader) {
         int start = skipped.length();
-        skipped.append(new String(lines, StandardCharsets.UTF_8));
+        skipped.append(lines);
         if (endsWithHeader) {
             int end = skipped.length();
             while (end > start && "\r\n".indexOf(skipped.charAt(end - 1)) >= 0) {

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.RowExcerpt;
@@ -30,8 +28,13 @@ final class TableOutput implements RecordWriter {
     /** The lines of a copy up to its first row; null if the output is no copy. */
     private @Nullable String copiedHead;
 
-    /** The index of each of Parasift's columns that the input has from an earlier run, or -1. */
-    private record Columns(List<String> header, List<Integer> earlier) {}
+    /**
+     * The places of Parasift's columns under a header.
+     *
+     * @param earlier the index of each one that the input has from an earlier run, or -1
+     * @param added the names of the others
+     */
+    private record Columns(List<String> header, List<Integer> earlier, List<String> added) {}
 
     /** Creates an output that appends the named columns, or overwrites them if the input has them. */
     TableOutput(OutputTarget target, List<String> columns, boolean csvSafe) {
@@ -72,6 +75,7 @@ final class TableOutput implements RecordWriter {
         TableRow.Header header = first.header();
         return first.excerpt().isPresent()
                 && !csvSafe
+                && header.separator() < 0x80 // any other is a byte of another charset
                 && target.copiesTable(origin, header.separator())
                 && (columns.isEmpty() || (!header.isAbsent() && header.names().size() > 1));
     }
@@ -98,7 +102,7 @@ final class TableOutput implements RecordWriter {
             replaced.put(row.header().text(), RegularTable.textCell(row, text));
         }
         List<String> added = new ArrayList<>();
-        List<Integer> earlier = earlier(row.header());
+        List<Integer> earlier = places(row.header()).earlier;
         for (int i = 0; i < columns.size(); i++) {
             String cell = FormulaEscape.escape(results.get(i));
             if (earlier.get(i) < 0) {
@@ -110,42 +114,22 @@ final class TableOutput implements RecordWriter {
         return excerpt.with(replaced, row.header().names().size(), added);
     }
 
-    private List<Integer> earlier(TableRow.Header header) {
+    private Columns places(TableRow.Header header) {
         Columns known = places;
         if (known == null || !known.header.equals(header.names())) {
+            List<String> keys = header.keys();
             known = new Columns(
-                    header.names(), columns.stream().map(header.keys()::indexOf).toList());
+                    header.names(),
+                    columns.stream().map(keys::indexOf).toList(),
+                    columns.stream().filter(name -> !keys.contains(name)).toList());
             places = known;
         }
-        return known.earlier;
+        return known;
     }
 
-    /** Returns the lines before a row, with the added columns in each header and each row of empty cells. */
+    /** Returns the lines before a row, with the columns that the input lacks. */
     private String before(TableRow row) {
-        RowExcerpt.Gap gap = row.excerpt().orElseThrow().before();
-        if (gap.text().isEmpty() || columns.isEmpty()) {
-            return gap.text();
-        }
-        char separator = row.header().separator();
-        StringBuilder names = new StringBuilder();
-        StringBuilder blanks = new StringBuilder();
-        List<Integer> earlier = earlier(row.header());
-        for (int i = 0; i < columns.size(); i++) {
-            if (earlier.get(i) < 0) {
-                names.append(separator).append(RowExcerpt.quote(columns.get(i), separator));
-                blanks.append(separator);
-            }
-        }
-        StringBuilder lines = new StringBuilder();
-        int copied = 0;
-        for (int end : gap.headerEnds()) {
-            lines.append(gap.text(), copied, end).append(names);
-            copied = end;
-        }
-        lines.append(gap.text(), copied, gap.text().length());
-        return Pattern.compile("(?m)^" + Pattern.quote(String.valueOf(separator)) + "++$")
-                .matcher(lines)
-                .replaceAll("$0" + Matcher.quoteReplacement(blanks.toString()));
+        return row.excerpt().orElseThrow().before(places(row.header()).added);
     }
 
     @Override
