@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.binary.RowSource;
 import org.parasift.io.internal.fasttext.FastTextLine;
 
 /** Selects the reader for a stream of records. */
@@ -35,6 +36,11 @@ public final class DataReaders {
     public static boolean beginsXlsx(byte[] head) {
         return EncodedInput.begins(head, 'P', 'K', 3, 4)
                 && new String(head, StandardCharsets.ISO_8859_1).contains("xl/");
+    }
+
+    /** Reads rows of any format as a table: it finds their header, chooses the fields and recognizes paragraph rows. */
+    public static DataReader open(RowSource rows, RecordOptions options) throws IOException {
+        return new BinaryTableReader(new TypedRows(rows), options);
     }
 
     /** Opens a Parquet file or Excel workbook that may expand to {@code ratio} times its size. */

@@ -23,23 +23,31 @@ import org.parasift.io.internal.binary.TemporaryFile;
 import org.parasift.io.internal.binary.XlsxRows;
 
 /**
- * The rows of a workbook or Parquet file, as cells or as JSON Lines. Both formats need random access, so the stream is
+ * The rows of a {@link RowSource}, as cells or as JSON Lines. Workbooks and Parquet need random access, so their stream is
  * copied to a temporary file.
  */
 final class TypedRows implements Closeable {
     final Notices notices = new Notices();
-    private final FileChannel copy;
+    private final Closeable file;
     private final RowSource source;
     private final Map<String, @Nullable String> partition;
 
     /** The column names of a Parquet file; empty for a workbook. */
     private final List<String> schema = new ArrayList<>();
 
+    /** Reads the rows of any format, one of the first of which is the header. */
+    TypedRows(RowSource source) {
+        this.source = source;
+        this.file = () -> {};
+        this.partition = Map.of();
+    }
+
     /** Opens a file. Each Parquet row gets the {@code partition} values for which it has no column. */
     TypedRows(LookAhead in, RecordOptions options, int ratio, Map<String, @Nullable String> partition)
             throws IOException {
         this.partition = new LinkedHashMap<>(partition);
-        this.copy = TemporaryFile.open();
+        FileChannel copy = TemporaryFile.open();
+        this.file = copy;
         try (in) {
             long size = in.transferTo(Channels.newOutputStream(copy));
             var limits = RowSource.Limits.of(size, options.largest(), ratio);
@@ -126,7 +134,7 @@ final class TypedRows implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (copy) {
+        try (file) {
             source.close();
         }
     }
