@@ -201,7 +201,8 @@ record ParquetField(SchemaElement element, List<ParquetField> children, Optional
             return JSON.textNode(new UUID(bits.getLong(), bits.getLong()).toString());
         }
         if (element.isSetLogicalType() && element.getLogicalType().isSetFLOAT16()) {
-            return FloatingPoint.of(half((value[1] << 8) | (value[0] & 0xFF)));
+            return FloatingPoint.of((double) Float.float16ToFloat(
+                    ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).getShort()));
         }
         if (annotation().equals("INTERVAL")) {
             return JSON.textNode(interval(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN)));
@@ -211,16 +212,6 @@ record ParquetField(SchemaElement element, List<ParquetField> children, Optional
         return valid && (element.isSetConverted_type() || text.indexOf('\0') < 0)
                 ? JSON.textNode(text)
                 : JSON.binaryNode(value);
-    }
-
-    /** Decodes an IEEE 754 half-precision number; the argument has its sign. */
-    private static double half(int bits) {
-        int exponent = (bits >> 10) & 0x1F;
-        int fraction = bits & 0x3FF;
-        double magnitude = exponent == 0x1F
-                ? (fraction == 0 ? Double.POSITIVE_INFINITY : Double.NaN)
-                : Math.scalb((double) (exponent == 0 ? fraction : fraction + 0x400), Math.max(1, exponent) - 25);
-        return bits < 0 ? -magnitude : magnitude;
     }
 
     /** Formats months, days and milliseconds as an ISO 8601 duration. */

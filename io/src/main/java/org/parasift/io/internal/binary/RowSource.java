@@ -28,11 +28,6 @@ public interface RowSource extends Closeable {
         /** Files and rows of this size are decoded whatever the limits. */
         private static final long SMALL = 16L << 20;
 
-        /** Applies one limit to both parts and rows. */
-        public Limits(long part, long total) {
-            this(part, total, part);
-        }
-
         /** Derives the limits for a file of {@code size} bytes from the user's options. */
         public static Limits of(long size, long largestRecord, int largestRatio) {
             // A page holds many records, and DuckDB writes pages of 100 MB, so pages are limited by the heap.

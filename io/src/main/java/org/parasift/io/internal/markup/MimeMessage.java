@@ -26,11 +26,6 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
     private static final Pattern NO_STORY =
             Pattern.compile("(image|audio|video|font)/.*|.*(signature|pgp-keys|vcard|calendar|/css)");
 
-    /** Creates a message that was decoded. */
-    public MimeMessage(boolean isPage, MarkupSource source) {
-        this(isPage, source, "");
-    }
-
     /** Returns the body and those of attached messages, and tells {@code notices} what was skipped or is missing. */
     public static List<MimeMessage> parseAll(byte[] bytes, Optional<Charset> named, Consumer<String> notices) {
         List<MimeMessage> bodies = new ArrayList<>();
@@ -116,7 +111,7 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
         long replaced = parts.stream().mapToLong(part -> part.source.replaced()).sum();
         Optional<MalformedDataException> problem =
                 parts.stream().flatMap(part -> part.source.problem().stream()).findFirst();
-        return new MimeMessage(page, new MarkupSource(text, replaced, problem));
+        return new MimeMessage(page, new MarkupSource(text, replaced, problem), "");
     }
 
     private static String asHtml(MimePart part) {

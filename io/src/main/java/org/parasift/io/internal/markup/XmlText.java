@@ -69,15 +69,7 @@ public final class XmlText {
     private XmlText() {}
 
     /** An article with its id, which may be empty, its other columns, and the HTML that its text was extracted from. */
-    public record Article(String id, String text, Map<String, String> fields, List<String> html) {
-        public Article(String id, String text, Map<String, String> fields) {
-            this(id, text, fields, List.of());
-        }
-
-        public Article(String id, String text) {
-            this(id, text, Map.of());
-        }
-    }
+    public record Article(String id, String text, Map<String, String> fields, List<String> html) {}
 
     /**
      * Returns the articles of one or more concatenated documents, and tells {@code notices} if the file is cut off. Throws if
@@ -109,7 +101,7 @@ public final class XmlText {
                 items.forEach(item -> articles.add(article(item, FeedText.content(item), Set.of())));
             }
         }
-        return articles.isEmpty() ? List.of(new Article("", "")) : articles;
+        return articles.isEmpty() ? List.of(new Article("", "", Map.of(), List.of())) : articles;
     }
 
     /** The parser closes open elements silently, so the tags are counted. */

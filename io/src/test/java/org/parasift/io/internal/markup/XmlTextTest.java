@@ -89,8 +89,7 @@ class XmlTextTest {
     @Test
     void severalArticlesStayApart() {
         assertThat(read("<news><article id='a1'><p>One</p></article><article><p>Two</p></article></news>"))
-                .containsExactly(
-                        new XmlText.Article("a1", "One\n", Map.of("id", "a1")), new XmlText.Article("", "Two\n"));
+                .containsExactly(article("a1", "One\n", Map.of("id", "a1")), article("", "Two\n", Map.of()));
     }
 
     @ParameterizedTest
@@ -100,7 +99,7 @@ class XmlTextTest {
         String row = "<row lang='en'><index>0</index><title>Talks</title><url>http://a.test/1</url><" + column + ">"
                 + story + "</" + column + "></row>";
         Map<String, String> fields = Map.of("lang", "en", "index", "0", "title", "Talks", "url", "http://a.test/1");
-        XmlText.Article expected = new XmlText.Article("", "Talks\n\n" + story + "\n", fields);
+        XmlText.Article expected = article("", "Talks\n\n" + story + "\n", fields);
         assertThat(read("<data>" + row + "</data>")).containsExactly(expected);
         assertThat(read("<data>" + row + row + "</data>")).containsExactly(expected, expected);
     }
@@ -110,8 +109,8 @@ class XmlTextTest {
         String row =
                 "<row><field name='id'>7</field><comments>3</comments><head>Talks</head><field name='body'>They met.</field></row>";
         assertThat(read("<resultset>" + row + "</resultset>"))
-                .containsExactly(new XmlText.Article(
-                        "7", "Talks\n\nThey met.\n", Map.of("id", "7", "comments", "3", "head", "Talks")));
+                .containsExactly(
+                        article("7", "Talks\n\nThey met.\n", Map.of("id", "7", "comments", "3", "head", "Talks")));
     }
 
     @Test
@@ -120,7 +119,7 @@ class XmlTextTest {
                         read(
                                 "<feed><entry><id>urn:1</id><author><name>Desk</name><email>d@a.test</email></author>"
                                         + "<link href='http://a.test/1'/><category term='world'/><content>They met.</content></entry></feed>"))
-                .containsExactly(new XmlText.Article(
+                .containsExactly(article(
                         "urn:1",
                         "They met.\n",
                         Map.of(
@@ -170,5 +169,9 @@ class XmlTextTest {
 
     private static List<XmlText.Article> read(String xml) {
         return XmlText.of(xml, notice -> {});
+    }
+
+    private static XmlText.Article article(String id, String text, Map<String, String> fields) {
+        return new XmlText.Article(id, text, fields, List.of());
     }
 }
