@@ -58,7 +58,7 @@ final class ExportMarkers {
                 .anyMatch(i -> isDistinctive(lines, i)
                         || isAmbiguous(lines.get(i))
                         || lines.get(i).hasBookmark(BOOKMARK)
-                        || lines.get(i).text().equals(ProQuestSections.RULE));
+                        || ProQuestSections.isRule(lines.get(i)));
     }
 
     /** Returns whether the lines have several markers that separate articles even without a header. */

@@ -210,7 +210,7 @@ final class NexisLayout {
     }
 
     private boolean holdsSentence(int from, int to) {
-        String text = String.join(" ", ExportLine.texts(lines.subList(from, to)));
+        String text = Headlines.join(lines.subList(from, to));
         return ExportLines.isStatement(ExportLines.value(text)) && !ExportLines.isNotice(text);
     }
 

@@ -1,5 +1,7 @@
 package org.parasift.io.internal.press;
 
+import static org.parasift.io.internal.press.article.ExportLines.last;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -170,15 +172,5 @@ record NexisUniHeader(
 
     private static boolean hasProse(List<ExportLine> lines, int from, int to) {
         return last(from, to, i -> ExportLines.isLongProse(lines.get(i).text())) >= 0;
-    }
-
-    /** Returns the last index in a range that passes a test, or -1. */
-    private static int last(int from, int to, IntPredicate test) {
-        for (int i = to - 1; i >= from; i--) {
-            if (test.test(i)) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

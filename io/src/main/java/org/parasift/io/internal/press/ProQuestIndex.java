@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.parasift.io.internal.press.article.ExportLine;
 import org.parasift.io.internal.press.article.ExportLines;
 import org.parasift.io.internal.press.article.HeadlineLines;
+import org.parasift.io.internal.press.article.Headlines;
 
 /**
  * Finds the index fields below the text of a ProQuest article. A story may end with lines such as "Location: …" or
@@ -31,10 +32,9 @@ final class ProQuestIndex {
 
     /** Returns the index of a line that is certainly an index field, or the number of lines. */
     static int anchor(List<ExportLine> lines) {
-        for (int i = lines.size() - 1; i >= 0; i--) {
-            if (ProQuestSections.isId(lines, i)) {
-                return i;
-            }
+        int id = ExportLines.last(0, lines.size(), i -> ProQuestSections.isId(lines, i));
+        if (id >= 0) {
+            return id;
         }
         int field = ExportLines.findLast(lines, line -> ProQuestCitation.isPublicationField(line.text()));
         return field < 0 ? lines.size() : field;
@@ -116,7 +116,7 @@ final class ProQuestIndex {
     }
 
     private static String value(List<ExportLine> field) {
-        return ExportLines.value(String.join(" ", ExportLine.texts(field)));
+        return ExportLines.value(Headlines.join(field));
     }
 
     /** Returns the start of the field that ends above a line, or -1 if the lines above it are not a field. */

@@ -43,7 +43,7 @@ final class ProQuestLayout {
         int titleEnd = hasTitle ? titleEnd(piece.subList(0, end), title, sign) : title;
         List<ExportLine> lines = piece.subList(titleEnd, end);
 
-        int label = ExportLines.find(lines, 0, line -> line.startsWith(ProQuestHeader.FULL_TEXT));
+        int label = ExportLines.find(lines, 0, ProQuestHeader::isFullText);
         int anchor = ProQuestIndex.anchor(lines);
         String headline = Headlines.join(piece.subList(title, titleEnd));
         List<ExportLine> body = body(lines, label, anchor, headline);

@@ -171,7 +171,7 @@ final class FileArticles extends DocumentReader {
         List<WordParagraph> paragraphs =
                 WordFile.read(in, options.largestRecord(), options.largestRatio(), warnings::add);
         List<PressArticle> articles = PressExports.inWord(paragraphs, warnings::add);
-        warnings.forEach(warning -> notices.add(warning, InputFiles.shown(name)));
+        warnings.forEach(this::warn);
         if (!articles.isEmpty()) {
             articles.forEach(this::addExported);
         } else if (PressExports.isResultList(paragraphs)) {

@@ -252,7 +252,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         }
     }
 
-    private static String name(Path entry) {
+    static String name(Path entry) {
         return String.valueOf(entry.getFileName());
     }
 

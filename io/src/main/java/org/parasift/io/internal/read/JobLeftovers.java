@@ -1,5 +1,7 @@
 package org.parasift.io.internal.read;
 
+import static org.parasift.io.internal.read.FolderFiles.name;
+
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -65,9 +67,5 @@ final class JobLeftovers {
 
     private static boolean isPartition(Path path) {
         return name(path).contains("=");
-    }
-
-    private static String name(Path path) {
-        return String.valueOf(path.getFileName());
     }
 }

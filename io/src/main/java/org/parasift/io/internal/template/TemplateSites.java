@@ -3,13 +3,13 @@ package org.parasift.io.internal.template;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.numerals.NumberFormats;
 
 /** The sites that a template file names, and the warnings for articles that have other sites or none. Immutable. */
 public final class TemplateSites {
@@ -32,13 +32,12 @@ public final class TemplateSites {
         List<String> warnings = new ArrayList<>();
         if (counted.matching() == 0 && !counted.otherSite().isEmpty()) {
             warnings.add("none of its sites is in the input (it has " + MalformedDataException.quote(sites.first())
-                    + (sites.size() > 1 ? String.format(Locale.ROOT, " and %,d more", sites.size() - 1) : "")
+                    + (sites.size() > 1 ? " and " + NumberFormats.grouped(sites.size() - 1) + " more" : "")
                     + "; one site of the input is " + MalformedDataException.quote(counted.otherSite()) + ")");
         }
-        long withoutSite = counted.withoutSite();
-        if (withoutSite > 0) {
+        if (counted.withoutSite() > 0) {
             warnings.add("the templates of named sites were not applied to "
-                    + String.format(Locale.ROOT, withoutSite == 1 ? "%,d article" : "%,d articles", withoutSite)
+                    + NumberFormats.count(counted.withoutSite(), "article")
                     + " without a site (give each article a site or URL, or clear the site column of the file)");
         }
         return warnings;

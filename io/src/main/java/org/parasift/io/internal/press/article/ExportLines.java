@@ -2,6 +2,7 @@ package org.parasift.io.internal.press.article;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -186,11 +187,17 @@ public final class ExportLines {
 
     /** Returns the index of the last match, or -1 if there is none. */
     public static <T> int findLast(List<T> items, Predicate<T> test) {
-        int index = items.size() - 1;
-        while (index >= 0 && !test.test(items.get(index))) {
-            index--;
+        return last(0, items.size(), i -> test.test(items.get(i)));
+    }
+
+    /** Returns the last index in a range that passes a test, or -1. */
+    public static int last(int from, int to, IntPredicate test) {
+        for (int i = to - 1; i >= from; i--) {
+            if (test.test(i)) {
+                return i;
+            }
         }
-        return index;
+        return -1;
     }
 
     /** Divides a list at ascending indices, of which the first is 0. */
