@@ -20,7 +20,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.fit.TooFewRowsException;

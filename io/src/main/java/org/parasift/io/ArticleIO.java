@@ -16,14 +16,14 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.predictions.PredictionRecords;
+import org.parasift.io.internal.predictions.PredictionUnit;
+import org.parasift.io.internal.predictions.TitledPredictions;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.OutputTarget.Scope;
-import org.parasift.io.internal.write.PredictionRecords;
-import org.parasift.io.internal.write.PredictionUnit;
-import org.parasift.io.internal.write.TitledPredictions;
 
 /**
  * Reads and writes articles in every supported format. This is the entry point of {@code parasift-io}.

@@ -1,10 +1,10 @@
 package org.parasift.io;
 
-import static org.parasift.io.internal.data.Rewording.literal;
-import static org.parasift.io.internal.data.Rewording.rule;
+import static org.parasift.io.internal.stream.Rewording.literal;
+import static org.parasift.io.internal.stream.Rewording.rule;
 
 import java.util.Locale;
-import org.parasift.io.internal.data.Rewording;
+import org.parasift.io.internal.stream.Rewording;
 
 /**
  * Rewrites the messages of the readers, which name command-line options, for Java callers.

@@ -10,10 +10,10 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonSyntax;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.json.JsonSyntax;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.TableRow;
 import org.parasift.text.Article;
 
 /** The supported view of an article that a reader has returned. */

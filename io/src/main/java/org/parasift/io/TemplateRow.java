@@ -1,6 +1,6 @@
 package org.parasift.io;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +11,10 @@ import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.template.TemplateKeys;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.template.DamagedText;
 
 /** Converts between a {@link Template} and a row of a {@link TemplateFile}. */

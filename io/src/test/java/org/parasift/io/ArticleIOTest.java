@@ -24,8 +24,8 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.document.FieldValues;
+import org.parasift.io.internal.stream.Charsets;
 
 class ArticleIOTest {
     private static final Path TABLES = Path.of("src/test/resources/tables");

@@ -19,13 +19,13 @@ import org.apache.commons.csv.QuoteMode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.table.TableReader;
 
 /** Columns are selected by number. Below, a slash is a line feed and an arrow is a tab. */
 class ColumnNumbersTest {

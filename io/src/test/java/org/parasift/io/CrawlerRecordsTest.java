@@ -11,11 +11,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.NestedText;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.NestedText;
 import org.parasift.io.internal.input.InputDocuments;
 
 /** The records of Firecrawl, Crawl4AI, Jina Reader and LangChain are read without options. */

@@ -10,11 +10,11 @@ import java.io.Reader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.parasift.io.internal.binary.RowSource;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.write.JsonRecords;
 
 /** Runs the reader that {@code docs/internals/extending.md} shows. */

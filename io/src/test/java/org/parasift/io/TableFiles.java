@@ -27,7 +27,7 @@ import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Writes a table of strings, header first, in each format. A column {@code a.b} is nested where the format allows. */
 final class TableFiles {

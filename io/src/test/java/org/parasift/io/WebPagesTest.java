@@ -36,7 +36,7 @@ import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Cleans web pages with the built-in markup model. */
 class WebPagesTest {

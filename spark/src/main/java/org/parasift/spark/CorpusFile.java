@@ -26,9 +26,9 @@ import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.util.functional.RemoteIterators;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.InputException;
 
 /**

@@ -32,7 +32,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.TemplateFile;
-import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.files.RecordLimit;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.train.corpus.InputException;
 

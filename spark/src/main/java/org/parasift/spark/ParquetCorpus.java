@@ -21,10 +21,10 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.InputException;
 
 /**

@@ -26,19 +26,19 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.TextCheck;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldBinding;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.NestedText;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableRow;
-import org.parasift.io.internal.data.WrittenText;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldBinding;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.NestedText;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.field.WrittenText;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.ParagraphSplitter;
 
 /**
@@ -69,7 +69,7 @@ final class ParquetRows implements Serializable {
      * @param columns the columns with their output types
      * @param types the same columns with their types in the files
      * @param filesHaveText whether the files themselves have a text column; Spark fills a missing one with nulls
-     * @throws org.parasift.io.internal.data.MalformedDataException if there is no text column
+     * @throws org.parasift.io.internal.stream.MalformedDataException if there is no text column
      */
     ParquetRows(StructType columns, StructType types, boolean filesHaveText, ReadSettings options) {
         this.filesHaveText = filesHaveText;

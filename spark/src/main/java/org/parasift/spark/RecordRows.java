@@ -11,10 +11,10 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.write.JsonRecords;
 
 /** Converts the records of slices to rows: their id, text, other members as JSON, and predictions. */

@@ -29,8 +29,8 @@ import org.apache.spark.util.TaskCompletionListener;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.input.InputDocuments;
-import org.parasift.io.internal.read.FileId;
 
 /** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {

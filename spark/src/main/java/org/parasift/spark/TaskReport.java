@@ -3,8 +3,8 @@ package org.parasift.spark;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.template.SiteMatches;
 
 /** The counts and messages for the records that a task has read. Not thread-safe. */

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.stream.Notices;
 import scala.reflect.ClassTag;
 
 /** Conditions of real clusters, simulated on this machine. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Boilerplate inside a line, in the job, the SQL functions and the stage. */
 @Tag("slow")

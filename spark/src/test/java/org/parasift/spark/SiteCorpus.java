@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 
 /** Generates articles of several sites, with different stories and recurring lines. */
 final class SiteCorpus {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.bench.report.BenchException;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 
 /** The first records of a JSON Lines file, from which inputs of any size are written. */
 record JsonLines(List<String> lines) {

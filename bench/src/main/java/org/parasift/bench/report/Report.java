@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
+import org.parasift.io.internal.stream.AtomicFile;
 
 /**
  * A speed benchmark run: its conditions, its measurements and the raw results, which are JMH's JSON or the individual runs

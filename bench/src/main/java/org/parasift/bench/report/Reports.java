@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 
 /** A folder of reports. Pages are always rendered from the stored JSON, so rendering them again gives the same bytes. */
 public record Reports(Path folder) {

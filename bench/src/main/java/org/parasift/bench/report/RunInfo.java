@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.Resources;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.Resources;
 
 /**
  * The conditions under which a report was measured.

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 
 /**
  * A report made of tables, such as the accuracy of models. Its JSON holds everything needed to render the pages again.

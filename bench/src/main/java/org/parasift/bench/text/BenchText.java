@@ -13,9 +13,9 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Resources;
-import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Resources;
+import org.parasift.io.internal.stream.TextDecoder;
 
 /**
  * The benchmark texts. A seeded generator creates them from the five seed articles and two small

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.text.Article;
 
 /** Writes generated articles ({@link NewsText}) as JSONL with an id, a URL and a text. */

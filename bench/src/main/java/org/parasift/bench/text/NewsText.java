@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 import org.parasift.text.Article;
 
 /**

@@ -16,7 +16,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.internal.text.Hashes;
 
 /**

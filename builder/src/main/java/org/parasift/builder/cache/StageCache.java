@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.stream.IoMessages;
 
 /**
  * Runs training stages, and reuses a stored result if the stage's inputs and the {@link CodeVersion} are the same.

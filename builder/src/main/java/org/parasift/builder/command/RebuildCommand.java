@@ -19,7 +19,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.training.Headline;
 import org.parasift.cli.command.training.UnnamedModel;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.result.TrainingOutput;

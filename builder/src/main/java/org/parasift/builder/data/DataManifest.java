@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.Resources;
-import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.Resources;
+import org.parasift.io.internal.table.TableReader;
 import org.parasift.train.corpus.InputException;
 
 /** Reads the list of the built-in model's training files. Its sources, revisions and licences are for people only. */

@@ -2,7 +2,7 @@ package org.parasift.builder.development;
 
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;

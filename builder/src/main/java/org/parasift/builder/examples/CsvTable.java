@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.table.TableReader;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.text.Hashes;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 
 /**
  * The model-written templates in {@code layouts.txt}. Each line has a list name and phrases, separated by bars; lines with the same

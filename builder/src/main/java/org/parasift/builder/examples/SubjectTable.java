@@ -1,6 +1,6 @@
 package org.parasift.builder.examples;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,8 +9,8 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.InputException;
 
 /** The topics by article ID, in file order, and SHA-256 hash of a CSV file with columns "article" and "subject". */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 
 /** Maps the language names of SIB-200 to the codes that Parasift reports, and supplies further spellings. Thread-safe. */
 public final class LanguageCodes {

@@ -10,7 +10,7 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.internal.vectors.VectorTable;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.topic.LanguageTransfer;
 import org.parasift.train.internal.topic.SubwordTraining;

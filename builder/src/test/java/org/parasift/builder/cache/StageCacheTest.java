@@ -24,7 +24,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.ShapeColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 
 class StageCacheTest {
     private static final Recipe SHAPE =

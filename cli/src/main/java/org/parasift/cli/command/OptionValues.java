@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.Destination;
-import org.parasift.io.internal.data.Charsets;
+import org.parasift.io.internal.stream.Charsets;
 import org.parasift.train.internal.eval.Tuning;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

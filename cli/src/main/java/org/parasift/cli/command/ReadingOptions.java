@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
 import picocli.CommandLine.Option;
 
 /**

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.internal.data.CommandLineMessage;
 
 /**

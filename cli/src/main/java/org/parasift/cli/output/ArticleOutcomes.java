@@ -10,11 +10,11 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.stream.Notices;
 
 /** Counts the articles that lose most of their text or are in an unsupported language, so that none is lost silently. Thread-safe. */
 public final class ArticleOutcomes {

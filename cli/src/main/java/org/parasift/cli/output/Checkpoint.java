@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.files.RecordLimit;
+import org.parasift.io.internal.stream.AtomicFile;
 
 /**
  * How far a run has written its {@link OutputFiles}. It is stored in {@code NAME.resume}, next to the first of them:

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.internal.wording.ReadLog;
 
 /**

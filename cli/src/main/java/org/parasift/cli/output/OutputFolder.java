@@ -13,12 +13,12 @@ import java.util.Locale;
 import java.util.Set;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
-import org.parasift.io.internal.read.FileId;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.AtomicFile;
+import org.parasift.io.internal.stream.IoMessages;
 
 /** An output folder with one file per record. Each file appears only when it is complete. */
 public final class OutputFolder implements AutoCloseable {

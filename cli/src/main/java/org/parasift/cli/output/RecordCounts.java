@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.IoMessages;
 
 /**
  * Counts a command's records and summarizes those skipped or failed by cause: {@code 97 records read, 2 skipped (no label), 4 failed

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** A few random articles in one input format, for {@code OutputCombinationsTest}. */
 public record RandomCorpus(List<Item> items, Format format, String content) {

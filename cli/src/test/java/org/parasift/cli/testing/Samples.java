@@ -1,6 +1,6 @@
 package org.parasift.cli.testing;
 
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Synthetic articles whose results with the built-in model are clear. */
 public final class Samples {

@@ -3,7 +3,7 @@ package org.parasift.cli.testing;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Synthetic articles that share nothing but a footer, which reads like news. */
 public final class SiteSamples {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 
 /** An input format. A compression suffix after the format's suffix is ignored. */
 public enum Format {

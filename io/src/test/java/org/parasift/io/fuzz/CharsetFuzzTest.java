@@ -4,8 +4,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.TextDecoder;
 
 /** Valid UTF-8 is unchanged; invalid bytes are rejected, or replaced and counted. */
 class CharsetFuzzTest {

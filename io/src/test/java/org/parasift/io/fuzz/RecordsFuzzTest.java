@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Each labelled record is read or rejected, regardless of how the stream is chunked. */
 class RecordsFuzzTest {

@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.train.internal.wording.ReadLog;
 

@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,12 +18,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.Suggestion;
-import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.stream.Suggestion;
+import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;

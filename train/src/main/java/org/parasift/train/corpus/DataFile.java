@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.parasift.io.internal.data.Suggestion;
+import org.parasift.io.internal.stream.Suggestion;
 
 /** Opens a file of labelled data. A folder or a missing file causes an {@link InputException}. */
 final class DataFile {

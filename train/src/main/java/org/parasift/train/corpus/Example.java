@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.text.site.ArticleSite;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.field.Site;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 
 /**

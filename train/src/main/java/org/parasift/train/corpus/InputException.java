@@ -1,7 +1,7 @@
 package org.parasift.train.corpus;
 
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.internal.wording.CommandLineWording;
 import org.parasift.train.internal.wording.JavaWording;
 

@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,21 +19,21 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.io.internal.data.Ambiguity;
-import org.parasift.io.internal.data.ArticleNames;
-import org.parasift.io.internal.data.ArticleRows;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.SourceRecord;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.Ambiguity;
+import org.parasift.io.internal.record.ArticleNames;
+import org.parasift.io.internal.record.ArticleRows;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.SourceRecord;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -126,7 +126,6 @@ final class LabelledRows {
                 options.lenient(),
                 options.largestRecord(),
                 options.textConverter(),
-                false,
                 false,
                 1,
                 false,

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.internal.text.SeveralLabels;
 
 /**

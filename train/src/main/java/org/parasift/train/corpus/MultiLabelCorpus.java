@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.train.internal.text.SeveralLabels;
 

@@ -1,7 +1,7 @@
 package org.parasift.train.corpus;
 
 import java.util.List;
-import org.parasift.io.internal.data.DataRecord;
+import org.parasift.io.internal.record.DataRecord;
 
 /**
  * The rows that name one article, in the order of their paragraph numbers.

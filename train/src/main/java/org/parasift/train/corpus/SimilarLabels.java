@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.util.ArrayList;
 import java.util.Comparator;

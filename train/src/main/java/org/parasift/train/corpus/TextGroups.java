@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.io.internal.data.ArticleNames;
+import org.parasift.io.internal.record.ArticleNames;
 
 /** Decides whether standalone texts that share a name, such as that of their article or product, can share a fold. */
 final class TextGroups {

@@ -11,7 +11,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.metrics.LabelIndex;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.wording.JavaWording;

@@ -20,7 +20,7 @@ import org.parasift.builder.measures.ScraperCorpus.Page;
 import org.parasift.builder.measures.StoryCounter.Counts;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.train.corpus.InputException;
 
 class ScraperBenchmarkTest {

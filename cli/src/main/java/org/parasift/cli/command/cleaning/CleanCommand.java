@@ -33,9 +33,9 @@ import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.Checkpoint;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.files.RecordLimit;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.template.TemplateOverrides;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.OutputTarget;
@@ -332,11 +332,11 @@ public final class CleanCommand extends ArticleCommand {
 
     /** Describes everything that must match to resume a run. Call it before any learned templates are added. */
     private String describeRun() {
-        return describe(settings(), rejects == null ? "" : " rejects " + rejectsName);
+        return describe(target.name(), settings(), rejects == null ? "" : " rejects " + rejectsName);
     }
 
-    private String describe(String settings, String otherOutputs) {
-        return "clean " + target.name() + " " + settings + (least == null ? "" : " keep " + least)
+    private String describe(String format, String settings, String otherOutputs) {
+        return "clean " + format + " " + settings + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
     }
@@ -379,8 +379,8 @@ public final class CleanCommand extends ArticleCommand {
 
     /** Cleans into one file per record. No input is replaced until the log and the rejects are complete. */
     private void cleanToFolder(InputReadings readings, Path path) throws IOException {
-        try (FolderTarget into =
-                new FolderTarget(path, to.suffix(), input.names(), describe(recordSettings(), ""), isInPlace())) {
+        try (FolderTarget into = new FolderTarget(
+                path, to.suffix(), input.names(), describe(to.name(), recordSettings(), ""), isInPlace())) {
             into.restrictTo(console.readers());
             TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
             if (FolderTarget.isPartlyReplaced(path)) {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.write.PredictedRows;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -16,15 +16,15 @@ import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.RecordChecksum;
 import org.parasift.cli.output.Console;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonReader;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.log.Restorer;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.objects.JsonReader;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
-import org.parasift.io.internal.write.Restorer;
 
 /** Writes each cleaned record to its own file, for {@code --out-dir}. The records of a {@link WholeJsonFile} share one. */
 final class FolderSink implements DocumentRun.Sink<CleanedRecord> {

@@ -11,11 +11,11 @@ import org.parasift.cli.internal.client.ClientBatches;
 import org.parasift.cli.internal.client.ClientRequest;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.predictions.DetailedRecords;
+import org.parasift.io.internal.predictions.PredictionRecords;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
-import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.io.internal.write.JsonRecords;
-import org.parasift.io.internal.write.PredictionRecords;
 
 /**
  * Does the part of {@code clean} that does not depend on the order of records. Runs on the worker threads.

@@ -4,8 +4,8 @@ import java.util.List;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.read.InputFiles;
 
 /** Counts the table rows and JSON records that a command splits into several paragraphs. Not thread-safe. */
 final class SplitRows {

@@ -9,10 +9,10 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
-import org.parasift.io.internal.write.RemovedRecord;
 
 /** Writes all cleaned records to one file or to standard output. */
 final class StreamSink implements DocumentRun.Sink<CleanedRecord> {

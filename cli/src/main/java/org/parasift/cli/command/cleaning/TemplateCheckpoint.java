@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.TemplateFile;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.files.RecordLimit;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.InputException;
 
 /**

@@ -7,13 +7,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.JsonExcerpt;
-import org.parasift.io.internal.data.JsonRecord;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.log.RemovedRecord;
+import org.parasift.io.internal.record.JsonExcerpt;
+import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.OutputTarget;
-import org.parasift.io.internal.write.RemovedRecord;
 
 /**
  * Collects the records of a JSON file that stays one file in an output folder, one such file after another. Only {@link #takes}

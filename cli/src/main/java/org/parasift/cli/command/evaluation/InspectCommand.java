@@ -26,7 +26,7 @@ import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.tuning.TopicSetting;
 import picocli.CommandLine.Command;

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
+import org.parasift.io.internal.stream.AtomicFile;
 import picocli.CommandLine.Option;
 
 /** The option that writes metrics as JSON. */

@@ -13,7 +13,7 @@ import org.parasift.classify.Model;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.internal.report.CleaningReport;
 import org.parasift.train.internal.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;

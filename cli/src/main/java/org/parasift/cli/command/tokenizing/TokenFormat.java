@@ -4,7 +4,7 @@ import static org.parasift.cli.command.tokenizing.OutputBuffer.utf8;
 
 import java.util.Arrays;
 import java.util.function.Function;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.write.TableLines;
 import org.parasift.token.TokenKind;
 

@@ -18,7 +18,7 @@ import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.calibration.CalibrationMethod;

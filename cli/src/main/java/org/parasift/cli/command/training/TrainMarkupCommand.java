@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.markup.MarkupTraining;
 import org.parasift.train.internal.result.TrainingOutput;

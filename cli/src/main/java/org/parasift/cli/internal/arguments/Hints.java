@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.command.HelpLayout;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.io.internal.data.Suggestion;
+import org.parasift.io.internal.stream.Suggestion;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.parasift.cli.internal.TemplateCoverage;
-import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.template.SiteMatches;
 
 /**

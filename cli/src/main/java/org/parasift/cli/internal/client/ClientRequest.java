@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
 

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.parasift.io.internal.columns.ColumnCandidates;
 import org.parasift.io.internal.columns.ColumnGuess;
 import org.parasift.io.internal.columns.ColumnProfile;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Shows the user the columns among which to choose. */
 record CandidateList(ColumnGuess guess) {

@@ -9,8 +9,8 @@ import org.parasift.cli.output.Console;
 import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.InputTables;
-import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.input.InputDocuments;
 import picocli.CommandLine.Model.CommandSpec;
 

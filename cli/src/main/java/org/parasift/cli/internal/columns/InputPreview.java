@@ -17,11 +17,11 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.columns.InputTables;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.read.FolderFiles;
-import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.OwnFormat;
+import org.parasift.io.internal.stream.Notices;
 
 /** Finds the formats of a command's inputs before they are read, and keeps the pipe that it has opened for that. */
 public final class InputPreview {

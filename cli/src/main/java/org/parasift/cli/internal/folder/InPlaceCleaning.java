@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.JsonExcerpt.Layout;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.record.JsonExcerpt.Layout;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.OutputTarget.Scope;
 

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.stream.AtomicFile;
+import org.parasift.io.internal.stream.IoMessages;
 
 /**
  * The files of a folder that are to be replaced with their {@linkplain StagedFiles staged content}. The plan is on disk from before

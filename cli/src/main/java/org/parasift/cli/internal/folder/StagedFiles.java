@@ -18,8 +18,8 @@ import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileAccess;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.stream.AtomicFile;
+import org.parasift.io.internal.stream.IoMessages;
 
 /**
  * Collects new content for the files of a folder, without changing any of them. {@link #prepare} then returns the {@link

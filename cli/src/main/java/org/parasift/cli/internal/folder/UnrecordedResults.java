@@ -14,8 +14,8 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.input.InputDocuments;
-import org.parasift.io.internal.read.InputFiles;
 
 /** Distinguishes the results of an earlier run from the other files of an output folder, by their names. */
 final class UnrecordedResults {

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Checkpoint;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.write.RemovalLog;
-import org.parasift.io.internal.write.Restorer;
+import org.parasift.io.internal.log.RemovalLog;
+import org.parasift.io.internal.log.Restorer;
+import org.parasift.io.internal.stream.AtomicFile;
 
 /**
  * The log that undoes a run in place. It is the file of {@code --removed}, or else a new file beside the target, which no run reads

@@ -3,7 +3,7 @@ package org.parasift.cli.internal.recovery;
 import java.io.IOException;
 import java.util.List;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.internal.write.RemovalLog;
+import org.parasift.io.internal.log.RemovalLog;
 
 /**
  * Writes the lines of a log to each of its destinations.

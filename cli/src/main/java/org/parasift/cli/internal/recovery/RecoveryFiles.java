@@ -14,8 +14,8 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.io.internal.write.RemovalLog;
+import org.parasift.io.internal.log.RemovalLog;
+import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.InputException;
 
 /**

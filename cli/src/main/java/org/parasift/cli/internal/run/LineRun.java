@@ -16,13 +16,13 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.predictions.PredictionRecords;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.PredictedRows;
-import org.parasift.io.internal.write.PredictionRecords;
 
 /**
  * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A blank

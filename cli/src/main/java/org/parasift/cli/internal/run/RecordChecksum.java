@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.SourceRecord;
 
 /** Sums up what a record's result depends on, so that {@code --resume} notices a changed input. */
 public final class RecordChecksum {

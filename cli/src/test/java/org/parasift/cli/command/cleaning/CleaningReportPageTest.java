@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Browser;
 import org.parasift.cli.testing.Samples;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.write.Csv;
 
 /** Tests the report of {@code clean}, including its controls in a real browser. */

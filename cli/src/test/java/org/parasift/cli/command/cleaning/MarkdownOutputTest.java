@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** {@code clean --markdown} with each kind of input and output. */
 class MarkdownOutputTest {

@@ -35,7 +35,7 @@ import org.parasift.cli.testing.RandomCorpus;
 import org.parasift.cli.testing.RandomCorpus.Format;
 import org.parasift.cli.testing.RandomCorpus.Item;
 import org.parasift.cli.testing.SiteSamples;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 
 /**
  * Runs {@code clean} on random corpora with random combinations of options, and interrupts some of the runs. Every article

@@ -21,7 +21,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.Run;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 class PredictCommandTest {
     private static final String TABLE = """

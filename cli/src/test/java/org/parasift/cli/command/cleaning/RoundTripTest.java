@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Samples;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Random inputs in many forms are cleaned, and then restored byte for byte. */
 class RoundTripTest {

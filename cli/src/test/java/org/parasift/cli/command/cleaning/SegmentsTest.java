@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Samples;
 import org.parasift.cli.testing.SiteSamples;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Boilerplate inside a line, in every command that cleans or measures cleaning. */
 class SegmentsTest {

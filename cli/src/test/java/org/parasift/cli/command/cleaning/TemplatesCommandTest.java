@@ -20,7 +20,7 @@ import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.testing.Samples;
 import org.parasift.cli.testing.SiteSamples;
 import org.parasift.io.TemplateFile;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Tests {@code parasift templates}. */
 class TemplatesCommandTest {

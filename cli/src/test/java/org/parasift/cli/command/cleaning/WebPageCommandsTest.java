@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.XGBoostAssumption;
-import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.json.JsonWriter;
 
 /** The options and commands for web pages. */
 class WebPageCommandsTest {

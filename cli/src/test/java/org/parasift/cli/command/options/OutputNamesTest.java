@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.testing.Samples;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 
 /** An output has the format and compression that its name says. */
 class OutputNamesTest {

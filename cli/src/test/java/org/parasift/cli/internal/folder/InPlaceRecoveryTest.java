@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.testing.FolderState;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Cleaning in place never destroys the only copy of a text, even if the run is interrupted or repeated. */
 class InPlaceRecoveryTest {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.field.FieldNames;
 
 /**
  * Ranks the columns that can be the text or the label. Their values decide whether they can; their names mainly decide

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.columns;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
 
 /**
  * The columns of one file. The user's options come first, then the columns of a model's training run, then the default names and

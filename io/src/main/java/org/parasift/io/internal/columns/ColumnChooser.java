@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * Chooses the columns of all inputs of a run. Files share theirs if they agree. Each stream gets its own when its turn comes, so

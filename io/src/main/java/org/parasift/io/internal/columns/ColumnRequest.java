@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
 
 /**
  * What is known about the columns of a file before it is opened.

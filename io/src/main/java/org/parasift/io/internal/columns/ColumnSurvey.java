@@ -12,14 +12,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.DataReader;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.JsonMembers;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.JsonMembers;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Samples the records of any format as values by path, and keeps the statistics of each path as a column. */
 final class ColumnSurvey {

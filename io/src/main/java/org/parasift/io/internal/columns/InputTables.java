@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.read.FolderFiles;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.stream.Notices;
 
 /** Lists the inputs of a command whose columns can be examined before they are read. */
 public final class InputTables {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
 
 /** Finds the columns of a model's training run in another file. */
 final class RecordedColumns {

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.columns;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.ColumnChoice.Evidence;
-import org.parasift.io.internal.data.BulkFilter;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.LookAhead;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.BulkFilter;
+import org.parasift.io.internal.stream.LookAhead;
 
 /**
  * Gives a stream the text column that the same bytes would have as a file.

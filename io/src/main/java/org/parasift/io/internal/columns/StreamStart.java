@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.LookAhead;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.LookAhead;
 
 /** Holds the start of a stream for examination. It waits for the first record, and takes only what has arrived after it. */
 final class StreamStart {

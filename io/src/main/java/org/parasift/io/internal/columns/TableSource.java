@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableReader;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.read.DocumentReaders;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.table.TableReader;
 
 /**
  * A file of records that can be read several times. Its tests return false for an unreadable file, because the reading
@@ -126,8 +126,7 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     <T> Optional<T> read(Map<Field, String> columns, Reading<T> reading) {
         FieldNames fields = new FieldNames(columns);
         return read(
-                new RecordOptions(name, fields, encoding, true, largest, UnaryOperator.identity(), true, false, 1),
-                reading);
+                new RecordOptions(name, fields, encoding, true, largest, UnaryOperator.identity(), true, 1), reading);
     }
 
     private <T> Optional<T> read(RecordOptions options, Reading<T> reading) {

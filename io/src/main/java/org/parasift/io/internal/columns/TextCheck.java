@@ -1,10 +1,10 @@
 package org.parasift.io.internal.columns;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -9,6 +9,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.binary.RowSource;
 import org.parasift.io.internal.fasttext.FastTextLine;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.objects.JsonReader;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.stream.ByteWindow;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.EncodedInput;
+import org.parasift.io.internal.stream.LookAhead;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.UnsupportedFormat;
+import org.parasift.io.internal.table.BinaryTableReader;
+import org.parasift.io.internal.table.TableReader;
+import org.parasift.io.internal.table.TypedRows;
 
 /** Selects the reader for a stream of records. */
 public final class DataReaders {

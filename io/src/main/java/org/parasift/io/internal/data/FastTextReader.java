@@ -8,6 +8,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.fasttext.FastTextLine;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.stream.ByteWindow;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * Reads fastText training data: one text per line, with a {@code __label__NAME} token anywhere in it. A line with several

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.data;
 
-import static org.parasift.io.internal.data.MalformedDataException.quote;
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -16,7 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.JsonParagraphs;
+import org.parasift.io.internal.field.JsonRows;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.JsonTrees;
+import org.parasift.io.internal.objects.JsonSequence;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.RowSampler;
+import org.parasift.io.internal.stream.ByteWindow;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * Reads a Label Studio JSON export. Each task is a record: its {@code data} holds the text and the other columns, and a

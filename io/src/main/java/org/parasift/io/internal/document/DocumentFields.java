@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.Site;
-import org.parasift.io.internal.data.TableRow;
-import org.parasift.io.internal.data.Title;
+import org.parasift.io.internal.field.Site;
+import org.parasift.io.internal.field.Title;
 import org.parasift.io.internal.json.NestedFields;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.TableRow;
 
 /** Finds an article's site, address and title in the other fields of its record, its name and its folder. */
 record DocumentFields(String id, Origin origin) {

@@ -1,8 +1,8 @@
 package org.parasift.io.internal.document;
 
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.WrittenText;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

@@ -10,8 +10,8 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

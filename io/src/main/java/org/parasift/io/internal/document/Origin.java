@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.Charsets;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.SourceRecord;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.article.ExportedPage;
 import org.parasift.io.internal.press.article.OmittedLines;
 import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.SourceRecord;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Charsets;
 import org.parasift.text.Article;
 
 /**

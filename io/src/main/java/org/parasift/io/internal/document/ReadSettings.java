@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.markup.HtmlText;
 
 /** Adds to {@link ReadOptions} the settings that only the command line and Spark need. Immutable. */
@@ -30,8 +30,7 @@ public final class ReadSettings implements Serializable {
     private enum Flag {
         /** A text in a table or in JSON is a single paragraph. */
         WHOLE_RECORDS,
-        /** Table rows keep all their columns, as a JSON object. */
-        COLUMNS,
+
         /** A table row without any value is a record, instead of being skipped. */
         BLANK_ROWS,
         /** Paragraph rows stay one record each, which has the whole article, its first row and then its own. */
@@ -64,7 +63,6 @@ public final class ReadSettings implements Serializable {
                 largestRecord(),
                 HtmlText::ofValue,
                 apart,
-                columns(),
                 firstLine(),
                 !flags.contains(Flag.AMBIGUOUS_ROWS),
                 isGiven(Field.ARTICLE));
@@ -80,9 +78,9 @@ public final class ReadSettings implements Serializable {
         };
     }
 
-    /** Returns settings that keep all columns, for part of a JSONL file from a line on, or with 0 for any whole file. */
+    /** Returns the settings for part of a JSONL file from a line on, or with 0 for any whole file. */
     public ReadSettings fromLine(long line) {
-        return (line == 0 ? this : withFormat(Format.JSONL)).withColumns(true).withFirstLine(Math.max(1, line));
+        return (line == 0 ? this : withFormat(Format.JSONL)).withFirstLine(Math.max(1, line));
     }
 
     /** {@return the number of the first line, counted from 1, when the input is part of a larger file} */
@@ -109,14 +107,6 @@ public final class ReadSettings implements Serializable {
 
     public ReadSettings withWholeRecords(boolean isSet) {
         return with(Flag.WHOLE_RECORDS, isSet);
-    }
-
-    public boolean columns() {
-        return flags.contains(Flag.COLUMNS);
-    }
-
-    public ReadSettings withColumns(boolean isSet) {
-        return with(Flag.COLUMNS, isSet);
     }
 
     public boolean blankRows() {
@@ -252,15 +242,16 @@ public final class ReadSettings implements Serializable {
     }
 
     /** Lists all options. Checkpoints of interrupted runs store this text, so it must stay stable. */
+    /** Output folders and checkpoints store this text, so a change keeps their runs from being resumed. */
     @Override
     public String toString() {
         return "ReadOptions[format=" + format() + ", lenient=" + lenient() + ", article=" + article() + ", paragraph="
                 + paragraph() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
-                + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
+                + wholeRecords() + ", encoding=" + encoding() + ", columns=false, firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
                 + (rowsInContext() ? ", rowsInContext" : "")
                 + (markdown() ? ", markdown" : "")
-                + (emptyRows() ? ", emptyRows]" : "]");
+                + "]";
     }
 }

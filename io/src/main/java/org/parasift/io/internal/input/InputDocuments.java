@@ -23,21 +23,21 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.TextCheck;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.files.ReadProgress;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
-import org.parasift.io.internal.read.FileId;
 import org.parasift.io.internal.read.FileIds;
 import org.parasift.io.internal.read.FolderFiles;
-import org.parasift.io.internal.read.InputFiles;
-import org.parasift.io.internal.read.ReadProgress;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * Iterates over the records of files, folders and standard input, in the order given. It does the work of {@code Documents},

@@ -1,6 +1,8 @@
 /**
- * Helpers for JSON values. {@link org.parasift.io.internal.json.JsonValues} keeps the readers independent of Jackson's version,
- * and {@link org.parasift.io.internal.json.NestedFields} finds a record's metadata. Internal: may change in any release.
+ * Parses and writes JSON values. Internal: may change in any release.
+ *
+ * <p>Start with {@code JsonSyntax}. {@code JsonSpan} and {@code ParsedJson} locate values in their source, {@code
+ * JsonWriter} writes an object, and {@code NestedFields} finds a record's metadata.
  */
 @NullMarked
 package org.parasift.io.internal.json;

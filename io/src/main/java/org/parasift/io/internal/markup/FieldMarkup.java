@@ -3,7 +3,7 @@ package org.parasift.io.internal.markup;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.field.RecordOptions;
 
 /**
  * Converts the fields of one file as {@link HtmlText#ofValue} does, and keeps the last page for its record, which needs the
@@ -28,7 +28,6 @@ public final class FieldMarkup implements UnaryOperator<String> {
                 options.largest(),
                 this,
                 options.apart(),
-                options.columns(),
                 options.firstLine(),
                 options.refusesAmbiguous(),
                 options.namesArticle());

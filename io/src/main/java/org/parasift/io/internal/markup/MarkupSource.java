@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.parasift.io.internal.data.Charsets;
-import org.parasift.io.internal.data.EncodedInput;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TextDecoder;
-import org.parasift.io.internal.data.Utf8Evidence;
+import org.parasift.io.internal.stream.Charsets;
+import org.parasift.io.internal.stream.EncodedInput;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.TextDecoder;
+import org.parasift.io.internal.stream.Utf8Evidence;
 
 /*
  * jsoup 1.24.1 cannot choose the charset. It misreads, without an error, a page whose declaration comes after the first 5 KB, a

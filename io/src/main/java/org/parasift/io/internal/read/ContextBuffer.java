@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.ArticleRows;
-import org.parasift.io.internal.data.DataReader;
-import org.parasift.io.internal.data.DataRecord;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.record.ArticleRows;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

@@ -7,15 +7,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableRow;
-import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.stream.TextDecoder;
 
 /** Reads the records of one file. A recoverable error becomes a failed record; any other is thrown. */
 public abstract class DocumentReader implements Closeable {

@@ -6,16 +6,20 @@ import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.EncodedInput;
-import org.parasift.io.internal.data.JsonReader;
-import org.parasift.io.internal.data.LookAhead;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.TableReader;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.files.Partition;
+import org.parasift.io.internal.files.Pipe;
+import org.parasift.io.internal.files.ReadProgress;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.objects.JsonReader;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.EncodedInput;
+import org.parasift.io.internal.stream.LookAhead;
+import org.parasift.io.internal.table.TableReader;
 
 /** Selects the reader for a file. */
 public final class DocumentReaders {

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.LookAhead;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.LookAhead;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * Looks ahead for press exports in HTML, Word or RTF, whose headlines are not in their text. It reads only the beginning of

@@ -2,7 +2,7 @@ package org.parasift.io.internal.read;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
-import static org.parasift.io.internal.read.FileId.PATH_START;
+import static org.parasift.io.internal.files.FileId.PATH_START;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +15,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.files.Partition;
 
 /**
  * Tells apart the files of a run that have the same name. A file is known by its name without the suffix, such as {@code 4}. If

@@ -23,9 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.UnsupportedFormat;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.stream.UnsupportedFormat;
 import org.parasift.io.internal.word.WordFile;
 
 /**

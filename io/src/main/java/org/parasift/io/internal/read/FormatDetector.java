@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
-import org.parasift.io.internal.data.EncodedInput;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.UnsupportedFormat;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.io.internal.stream.EncodedInput;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.UnsupportedFormat;
 import org.parasift.io.internal.word.WordFile;
 
 /**

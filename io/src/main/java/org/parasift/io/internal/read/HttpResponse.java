@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.netpreserve.jwarc.HttpParser;
 import org.netpreserve.jwarc.MessageHeaders;
-import org.parasift.io.internal.data.BulkFilter;
-import org.parasift.io.internal.data.DamagedException;
-import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.stream.BulkFilter;
+import org.parasift.io.internal.stream.DamagedException;
+import org.parasift.io.internal.stream.Decompression;
 
 /**
  * An HTTP response as a crawler stored it; {@link #content} is its decoded body. {@link Decompression} decodes it,

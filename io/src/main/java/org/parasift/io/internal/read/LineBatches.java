@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.EncodedInput;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.files.ReadProgress;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.EncodedInput;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * Reads lines from files and standard input in batches of raw bytes, as a faster alternative to {@code Documents}. Files are opened

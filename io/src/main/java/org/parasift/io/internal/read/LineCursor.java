@@ -3,8 +3,9 @@ package org.parasift.io.internal.read;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.text.ParagraphSplitter;
 
 /** Iterates over the lines of a batch. Not thread-safe. */

@@ -10,6 +10,7 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record. A blank one is skipped, unless empty records are wanted. */
 final class Lines extends DocumentReader {

@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.JsonExcerpt;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.record.JsonExcerpt;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Finds the output format that keeps the form of an input: a table, JSON, or plain text for everything else. */
 public final class OwnFormat {

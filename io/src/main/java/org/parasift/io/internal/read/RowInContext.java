@@ -2,10 +2,10 @@ package org.parasift.io.internal.read;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.io.internal.data.SourceRecord;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.Origin.ParagraphRow;
+import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.text.Article;
 
 /**

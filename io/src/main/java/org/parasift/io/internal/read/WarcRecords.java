@@ -15,10 +15,10 @@ import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
 import org.netpreserve.jwarc.MessageHeaders;
 import org.netpreserve.jwarc.WarcParser;
-import org.parasift.io.internal.data.BulkFilter;
-import org.parasift.io.internal.data.DamagedException;
-import org.parasift.io.internal.data.IoMessages;
-import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.stream.BulkFilter;
+import org.parasift.io.internal.stream.DamagedException;
+import org.parasift.io.internal.stream.IoMessages;
 
 /*
  * This class uses jwarc's WarcParser instead of its WarcReader. In jwarc 0.37.0, WarcReader returns four records for a

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** The sites that a template file names, and the warnings for articles that have other sites or none. Immutable. */
 public final class TemplateSites {

@@ -11,11 +11,12 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.JsonWriter;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.json.JsonWriter;
+import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.markdown.FrontMatter;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * Formats the cleaned records of one output, and their lines in the log of removed text. Records may be prepared on any

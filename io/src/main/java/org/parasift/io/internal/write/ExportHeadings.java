@@ -29,7 +29,7 @@ public final class ExportHeadings {
     }
 
     /** Returns whether a record is from an export in HTML, Word or RTF, whose headlines are not in the text. */
-    static boolean hasSeparateTitle(InputDocument document) {
+    public static boolean hasSeparateTitle(InputDocument document) {
         return document instanceof InputDocument.Text text
                 && isExported(text)
                 && text.origin().format() != Format.TEXT;

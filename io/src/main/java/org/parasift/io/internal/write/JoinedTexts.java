@@ -1,6 +1,7 @@
 package org.parasift.io.internal.write;
 
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 
 /**

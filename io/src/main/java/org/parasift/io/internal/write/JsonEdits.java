@@ -3,10 +3,10 @@ package org.parasift.io.internal.write;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonSpan;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.json.JsonSpan;
 import org.parasift.io.internal.json.JsonStrings;
+import org.parasift.io.internal.record.JsonObject;
 
 /** Edits the source of a JSON object: it replaces the text, and sets the member with Parasift's results. */
 final class JsonEdits {

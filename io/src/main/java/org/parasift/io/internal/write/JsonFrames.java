@@ -1,8 +1,8 @@
 package org.parasift.io.internal.write;
 
 import java.util.Optional;
-import org.parasift.io.internal.data.BrokenJson;
-import org.parasift.io.internal.data.JsonExcerpt;
+import org.parasift.io.internal.record.BrokenJson;
+import org.parasift.io.internal.record.JsonExcerpt;
 
 /**
  * Writes the text around JSON records: brackets, commas, keys and the other members of wrappers. It tracks the open brackets,

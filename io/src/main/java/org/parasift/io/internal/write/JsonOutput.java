@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.BrokenJson;
-import org.parasift.io.internal.data.JsonExcerpt;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonReader;
-import org.parasift.io.internal.data.JsonRecord;
-import org.parasift.io.internal.data.JsonTable;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.objects.JsonReader;
+import org.parasift.io.internal.record.BrokenJson;
+import org.parasift.io.internal.record.JsonExcerpt;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.JsonRecord;
+import org.parasift.io.internal.record.JsonTable;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.JsonFrames.Mode;
 
 /** Writes records as JSON or JSON Lines. An object of the input is edited, and any other record is converted. */

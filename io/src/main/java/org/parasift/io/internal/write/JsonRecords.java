@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonWriter;
-import org.parasift.io.internal.data.SourceRecord;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.SourceRecord;
+import org.parasift.io.internal.record.TableRow;
 
 /** Formats records as JSONL. Input fields are unchanged, and all results go into the field {@code parasift}. */
 public final class JsonRecords {
@@ -37,7 +37,7 @@ public final class JsonRecords {
     }
 
     /** Adds the outcome and, if the model reports them, the topic, its probability and the language. */
-    static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
+    public static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
         withOutcome(ours, result.outcome());
         result.topic().ifPresent(topic -> {
             OptionalDouble probability = topic.probability();

@@ -6,8 +6,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.log.RemovedRecord;
+import org.parasift.io.internal.record.TableRow;
 
 /** Formats a selection of the input records without cleaning them. Not thread-safe. */
 public final class OriginalRecords {

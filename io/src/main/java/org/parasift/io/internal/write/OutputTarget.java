@@ -4,10 +4,10 @@ import java.io.File;
 import java.util.Locale;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.Decompression;
-import org.parasift.io.internal.data.JsonExcerpt.Layout;
-import org.parasift.io.internal.data.JsonRecord;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.record.JsonExcerpt.Layout;
+import org.parasift.io.internal.record.JsonRecord;
+import org.parasift.io.internal.stream.Decompression;
 
 /**
  * An output, and whether it is a copy of its input with edits or a conversion.

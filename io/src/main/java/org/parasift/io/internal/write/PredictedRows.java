@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonWriter;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.ParagraphSplitter;
 
 /**
@@ -22,6 +22,9 @@ import org.parasift.text.ParagraphSplitter;
  * thread, but their output must be fetched once each, in input order.
  */
 public final class PredictedRows {
+    /** Replaces the label or decision of a record that cannot be read. */
+    public static final String ERROR = "ERROR";
+
     private static final String LABEL = "parasift_label";
     private static final String PROBABILITY = "parasift_probability";
 
@@ -111,8 +114,8 @@ public final class PredictedRows {
     /** Prepares a record that could not be read. It keeps its place, so that the following ones do not shift. */
     public Supplier<String> prepare(InputDocument.Failed failure) {
         List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
-        cells.set(0, PredictionRecords.ERROR);
-        return writer == null ? () -> PredictionRecords.ERROR + "\n" : writer.prepare(failure, Edit.of(failure, cells));
+        cells.set(0, ERROR);
+        return writer == null ? () -> ERROR + "\n" : writer.prepare(failure, Edit.of(failure, cells));
     }
 
     /** Skips a record that an interrupted run wrote. It is predicted again only if later output depends on the result. */

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.record.TableRow;
 
 /** Writes records with their edits as one table or JSON file. Only {@link #prepare} may be called from several threads. */
 sealed interface RecordWriter permits TableOutput, JsonOutput {

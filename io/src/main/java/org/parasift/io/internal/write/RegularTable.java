@@ -18,16 +18,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.Field;
-import org.parasift.io.internal.data.FieldNames;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.RowExcerpt;
-import org.parasift.io.internal.data.SourceRecord;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.RowExcerpt;
+import org.parasift.io.internal.record.SourceRecord;
+import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * Formats records of any format as the rows of one table, whose header comes from the first record. A table without a header

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.internal.text.export.ArticleIds;
-import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.record.JsonObject;
 
 /** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
 @SuppressWarnings("serial") // the collections are serializable

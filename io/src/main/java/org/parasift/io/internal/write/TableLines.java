@@ -2,7 +2,7 @@ package org.parasift.io.internal.write;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.RowExcerpt;
+import org.parasift.io.internal.record.RowExcerpt;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.data.RowExcerpt;
-import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.record.RowExcerpt;
+import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /** Writes records as CSV or TSV: a copy of one such file with edits, or else a {@link RegularTable}. */

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.data.JsonParagraphs;
-import org.parasift.io.internal.data.JsonSpan;
-import org.parasift.io.internal.data.JsonSyntax;
+import org.parasift.io.internal.field.JsonParagraphs;
+import org.parasift.io.internal.json.JsonSpan;
 import org.parasift.io.internal.json.JsonStrings;
+import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.record.JsonObject;
 
 /**
  * Edits a text that JSON stores in parts, such as a list of sentences or of blocks. Each string loses what was removed from it,

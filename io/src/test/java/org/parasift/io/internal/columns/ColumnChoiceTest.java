@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.Field;
 
 /** In the tables, a row is repeated with its placeholders filled in, and - stands for no change or no note. */
 class ColumnChoiceTest {

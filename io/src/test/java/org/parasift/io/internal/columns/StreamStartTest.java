@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.internal.data.LookAhead;
+import org.parasift.io.internal.stream.LookAhead;
 
 class StreamStartTest {
     /** A ¦ is where the writer pauses. */

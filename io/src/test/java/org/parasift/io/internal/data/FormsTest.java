@@ -20,6 +20,13 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.objects.JsonReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.table.TableReader;
 
 /** Random records, written in a random ordinary form, are the same records when they are read. */
 class FormsTest {

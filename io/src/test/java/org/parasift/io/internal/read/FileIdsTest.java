@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.input.InputDocuments;
 
 /** An id that comes from a file's name is that of one record. */

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.stream.Notices;
 
 class FolderFilesTest {
     @TempDir

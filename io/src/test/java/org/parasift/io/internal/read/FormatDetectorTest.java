@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 class FormatDetectorTest {
     @ParameterizedTest

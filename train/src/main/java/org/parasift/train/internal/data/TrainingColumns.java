@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.field.Field;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CsvColumns;
 

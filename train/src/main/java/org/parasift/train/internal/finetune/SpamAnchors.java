@@ -1,7 +1,7 @@
 package org.parasift.train.internal.finetune;
 
 import java.util.List;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 
 /** Paragraphs of model-written spam, which keep a fit from forgetting common spam of which the user has no examples. */
 final class SpamAnchors {

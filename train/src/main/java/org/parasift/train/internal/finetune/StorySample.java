@@ -1,7 +1,7 @@
 package org.parasift.train.internal.finetune;
 
 import java.util.List;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 
 /** Paragraphs of model-written news, mostly in English, which stand for the stories that the user has not labelled. */
 final class StorySample {

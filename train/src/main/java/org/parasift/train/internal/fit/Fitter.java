@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.features.internal.recipe.Recipe;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.tribuo.Tribuo;

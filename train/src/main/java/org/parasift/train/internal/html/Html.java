@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.internal.text.Hashes;
 
 /** Renders Mustache templates with {@link #escape}. Triple braces are reserved for markup that Parasift generates. */

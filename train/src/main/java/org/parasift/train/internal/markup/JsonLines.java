@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
-import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.stream.Decompression;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.text.Hashes;
 

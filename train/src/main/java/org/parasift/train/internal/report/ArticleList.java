@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.field.Site;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;

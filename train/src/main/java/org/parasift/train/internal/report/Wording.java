@@ -3,8 +3,8 @@ package org.parasift.train.internal.report;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.classify.Reason;
-import org.parasift.io.internal.data.Resources;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.Resources;
 
 /**
  * Describes features in words, using {@code wording.txt}. There, {@code =} marks a number, {@code ?} a flag, and

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.data.MalformedDataException;
-import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.fit.TreeSpec;
 

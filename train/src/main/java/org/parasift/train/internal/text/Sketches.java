@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 
 /**

@@ -10,7 +10,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Example;
 
 /** Compares what a model removes with the labels that it was trained on, and explains the labels that it does not follow. */

@@ -2,7 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.List;
 import java.util.Map;
-import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * Says how a trained model is to use its labels.

@@ -1,9 +1,9 @@
 package org.parasift.train.internal.wording;
 
-import static org.parasift.io.internal.data.Rewording.literal;
-import static org.parasift.io.internal.data.Rewording.rule;
+import static org.parasift.io.internal.stream.Rewording.literal;
+import static org.parasift.io.internal.stream.Rewording.rule;
 
-import org.parasift.io.internal.data.Rewording;
+import org.parasift.io.internal.stream.Rewording;
 
 /**
  * Rewords a message for a Java program. Each message is written once, with the options of the command line, and passes

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.stream.Notices;
 
 /**
  * What a reader noticed in labelled data. As a list, it is the warnings of a corpus in Java's wording, and

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
-import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.record.TableRow;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 

@@ -1,0 +1,107 @@
+package org.parasift.io.internal.record;
+
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.parasift.io.internal.field.Field;
+
+/**
+ * Gives each paragraph row the name of its article, which only the rows to be joined share. A further article with the same name in
+ * the file is named after its first row, as in {@code 7#row41}. Not thread-safe.
+ */
+public final class ArticleNames {
+    /** A blank, and what R, pandas, databases and spreadsheets write for a missing value. */
+    private static final Set<String> MISSING =
+            Set.of("", "na", "<na>", "n/a", "#n/a", "nan", "null", "none", "\\n", "-");
+
+    private static final Pattern SUFFIX = Pattern.compile("#row[0-9]+$");
+
+    private record Key(long name, PageIdentity page) {}
+
+    private record Article(String suffix, PageIdentity page) {}
+
+    /** The latest article of each name under no page, and earlier ones under theirs; least recently used first. */
+    private final LinkedHashMap<Key, Article> articles = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final long capacity;
+    private String lastName = "";
+    private int lastNumber;
+
+    /** Creates an instance that remembers the articles of at least so many rows. */
+    ArticleNames(long rows) {
+        this.capacity = 2 * rows;
+    }
+
+    /**
+     * Returns a row with the name of its article. A row whose number continues an article with another URL or title fails.
+     *
+     * @param mustBeAdjacent whether any other row in between ends an article
+     * @param splits receives the cause if the row starts a further article with its name
+     */
+    DataRecord assign(
+            DataRecord row, PageIdentity page, boolean isNumbered, boolean mustBeAdjacent, Consumer<String> splits) {
+        String own = row.text(Field.ARTICLE);
+        int number = isNumbered ? ArticleRows.number(row.text(Field.PARAGRAPH)) : -1;
+        boolean follows = isNumbered && number == lastNumber + 1;
+        // Sheets typed by hand name an article in its first row only.
+        String name = own.isBlank() || ((follows || !isNumbered) && isMissing(own)) ? lastName : own;
+        boolean isAdjacent = name.equals(lastName);
+        Key latest = new Key(hash(name), PageIdentity.NONE);
+        Article article = articles.getOrDefault(latest, new Article("", page));
+        Optional<String> conflict = article.page.conflictWith(page);
+        Key earlier = new Key(latest.name, page);
+        String wrong = row.wrong();
+        if (conflict.isPresent() && isAdjacent && follows && !articles.containsKey(earlier)) {
+            wrong = "paragraph " + number + " of article " + quote(name) + " has another " + quote(conflict.get())
+                    + " than the one before (expected the same; name the article column with --article-column to join them)";
+        } else if (conflict.isPresent() || (mustBeAdjacent && !isAdjacent && articles.containsKey(latest))) {
+            articles.put(new Key(latest.name, article.page), article);
+            Article next = new Article("#row" + row.number(), page);
+            article = mustBeAdjacent ? next : articles.getOrDefault(earlier, next);
+            splits.accept(conflict.map(column -> "differ in " + quote(column)).orElse("are not adjacent"));
+        } else {
+            article = new Article(article.suffix, article.page.with(page));
+        }
+        articles.put(latest, article);
+        while (articles.size() > capacity) {
+            articles.pollFirstEntry();
+        }
+        lastName = name;
+        lastNumber = number;
+
+        Map<Field, String> values = new EnumMap<>(Field.class);
+        values.putAll(row.values());
+        values.put(Field.ARTICLE, name + article.suffix);
+        if (!isNumbered) {
+            values.put(Field.PARAGRAPH, ArticleRows.NEXT);
+        }
+        return new DataRecord(row.line(), row.number(), values, wrong, row.source());
+    }
+
+    /** Returns the name that an article has in its file. */
+    public static String original(String name) {
+        return SUFFIX.matcher(name).replaceFirst("");
+    }
+
+    /** Returns whether a value is blank, or stands for a missing one. */
+    public static boolean isMissing(String value) {
+        String plain = value.strip();
+        return plain.length() <= "null".length() && MISSING.contains(plain.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a 64-bit FNV-1a hash, because the 32 bits of a string collide in a large table. */
+    static long hash(String value) {
+        long hash = 0xCBF29CE484222325L;
+        for (int i = 0; i < value.length(); i++) {
+            hash = (hash ^ value.charAt(i)) * 0x100000001B3L;
+        }
+        return hash;
+    }
+}

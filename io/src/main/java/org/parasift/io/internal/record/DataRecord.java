@@ -1,0 +1,52 @@
+package org.parasift.io.internal.record;
+
+import java.util.Map;
+import java.util.Optional;
+import org.parasift.io.internal.field.Field;
+
+/**
+ * What every reader returns: a record, and the values of the fields that were chosen in it.
+ *
+ * @param line the line where it starts, counted from 1
+ * @param number its row, array element or line number, counted from 1
+ * @param values the requested fields that it has
+ * @param wrong the reason why it cannot be used, or an empty string
+ * @param source all its fields; empty if the format has no others
+ */
+public record DataRecord(
+        long line, long number, Map<Field, String> values, String wrong, Optional<SourceRecord> source) {
+    /** Creates a record that has only the requested fields. */
+    public DataRecord(long line, long number, Map<Field, String> values, String wrong) {
+        this(line, number, values, wrong, Optional.empty());
+    }
+
+    /** Creates a record with all its fields. */
+    public DataRecord(long line, long number, Map<Field, String> values, String wrong, SourceRecord source) {
+        this(line, number, values, wrong, Optional.of(source));
+    }
+
+    /** Returns a field's value, or empty if the record lacks it. */
+    public Optional<String> value(Field field) {
+        return Optional.ofNullable(values.get(field));
+    }
+
+    /** Returns a field's value, or an empty string if the record lacks it. */
+    public String text(Field field) {
+        return values.getOrDefault(field, "");
+    }
+
+    /** Returns all fields as the cells of a row. */
+    public Optional<TableRow> row() {
+        return source.map(SourceRecord::asRow);
+    }
+
+    /** Returns the object, if the record is JSON. */
+    public Optional<JsonObject> json() {
+        return source.filter(JsonObject.class::isInstance).map(JsonObject.class::cast);
+    }
+
+    /** Estimates the number of chars that the record holds. */
+    public long size() {
+        return source.isPresent() ? source.get().size() : text(Field.TEXT).length();
+    }
+}

@@ -1,0 +1,10 @@
+package org.parasift.io.internal.record;
+
+/** A record of a JSON file. */
+public sealed interface JsonRecord extends SourceRecord permits JsonObject, BrokenJson {
+    /** Returns the record's part of the file. */
+    JsonExcerpt excerpt();
+
+    /** Returns a copy with another excerpt. */
+    JsonRecord in(JsonExcerpt excerpt);
+}
