@@ -114,6 +114,25 @@ class TeaserColumnsTest {
                 .noneMatch(text -> text.contains("week"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        a.csv   => text,body␊ => TEASER,STORY␊                     => "Only here.",␊
+        a.jsonl => ``         => {"text": TEASER, "body": STORY}␊  => {"text": "Only here."}␊
+        a.jsonl => ``         => {"text": TEASER, "body": STORY}␊  => {"text": "Only here.", "body": null}␊
+        """)
+    void aRecordWithoutTheArticleKeepsItsOwnText(String name, String header, String row, String last)
+            throws IOException {
+        String rows = IntStream.range(0, 6)
+                .mapToObj(i -> row.replace("TEASER", '"' + filled(LEAD, i) + " They…\"")
+                        .replace("STORY", '"' + filled(STORY, i).replace('\n', ' ') + '"'))
+                .collect(Collectors.joining());
+        Path file = Files.writeString(folder.resolve(name), (header + rows + last).replace('␊', '\n'));
+
+        List<String> texts = texts(InputDocuments.open(file, ReadSettings.DEFAULT));
+        assertThat(texts.getFirst()).contains("week");
+        assertThat(texts.getLast()).isEqualTo("Only here.");
+    }
+
     private List<String> read(String header, String row, ReadSettings options) throws IOException {
         String rows = IntStream.range(0, 6).mapToObj(i -> filled(row, i) + "\n").collect(Collectors.joining());
         return texts(InputDocuments.open(Files.writeString(folder.resolve("a.csv"), header + "\n" + rows), options));

@@ -61,10 +61,9 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
     public String name(InputDocument document) {
-        if (!(document instanceof InputDocument.Text text)) {
-            return name("", document.id());
-        }
-        return hasPathAsId(text) ? nameByPath(text) : name(text.origin().folder(), idInFolder(text));
+        return hasPathAsId(document)
+                ? nameByPath(document)
+                : name(document.origin().folder(), idInFolder(document));
     }
 
     private String name(String where, String id) {
@@ -77,22 +76,23 @@ public final class OutputFolder implements AutoCloseable {
     }
 
     /** A user's own id may look like a path too, but only the folders that its file is in become subfolders. */
-    private static boolean hasPathAsId(InputDocument.Text text) {
-        if (!text.id().startsWith(FileId.PATH_START)) {
+    private static boolean hasPathAsId(InputDocument record) {
+        if (!record.id().startsWith(FileId.PATH_START)) {
             return false;
         }
-        String file = Path.of(text.origin().file()).toAbsolutePath().normalize().toString();
-        String path = text.id().substring(1).replaceFirst(":\\d+$", "");
+        String file =
+                Path.of(record.origin().file()).toAbsolutePath().normalize().toString();
+        String path = record.id().substring(1).replaceFirst(":\\d+$", "");
         file = file.replace(File.separatorChar, '/');
         return file.endsWith(path) || InputFiles.withoutSuffix(file).endsWith(path);
     }
 
     /** Names the result of a file that shares its name with another: {@code ./a/4} as {@code a/4.txt}. */
-    private String nameByPath(InputDocument.Text text) {
-        String path = text.id().substring(FileId.PATH_START.length());
+    private String nameByPath(InputDocument record) {
+        String path = record.id().substring(FileId.PATH_START.length());
         String id = path.substring(path.lastIndexOf('/') + 1);
         String where = path.substring(0, path.length() - id.length());
-        Origin origin = text.origin();
+        Origin origin = record.origin();
         String file = InputFiles.fileName(origin.file());
         if (isSameFile(folder.resolve(origin.folder() + file), Path.of(origin.file()))) {
             // In place, the other file may be this one's earlier result, which must keep its name.
@@ -120,11 +120,12 @@ public final class OutputFolder implements AutoCloseable {
     }
 
     /** The id of an article from an HTML or Word export starts with its folder, which the file name need not repeat. */
-    private static String idInFolder(InputDocument.Text text) {
-        String folder = text.origin().folder();
-        return switch (text.origin().format()) {
-            case HTML, MHTML, DOCX -> text.id().startsWith(folder) ? text.id().substring(folder.length()) : text.id();
-            default -> text.id();
+    private static String idInFolder(InputDocument record) {
+        String folder = record.origin().folder();
+        return switch (record.origin().format()) {
+            case HTML, MHTML, DOCX ->
+                record.id().startsWith(folder) ? record.id().substring(folder.length()) : record.id();
+            default -> record.id();
         };
     }
 

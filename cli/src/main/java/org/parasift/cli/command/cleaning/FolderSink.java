@@ -18,6 +18,7 @@ import org.parasift.cli.internal.run.RecordChecksum;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.log.Restorer;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.objects.JsonReader;
@@ -120,7 +121,29 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         cleaning.tally().add(document, cleaned);
         CleanedArticle result = cleaned.result();
         boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
-        log(document instanceof InputDocument.Text text ? write(text, entry, result == null, omitted) : entry.log());
+        log(
+                switch (document) {
+                    case InputDocument.Text text -> write(text, entry, result == null, omitted);
+                    case InputDocument.Failed failure -> writeObject(failure, entry);
+                });
+    }
+
+    /** Writes a JSON object that has failed, with its fields and the error, if it replaces nothing else. Returns its log line. */
+    private String writeObject(InputDocument.Failed failure, Entry entry) throws IOException {
+        if (failure.origin().json().isEmpty()
+                || !options.target().inFolder(failure.origin()).isJson()
+                || target.isInput()) {
+            return entry.log();
+        }
+        RecordFile name = names.of(failure);
+        byte[] content = entry.text().getBytes(StandardCharsets.UTF_8);
+        boolean isWritten = conflict(name).isEmpty()
+                && target.mayWrite(name, content)
+                && target.files().take(name.path())
+                && target.write(name, content, checksum(failure));
+        return isWritten && options.logged()
+                ? RemovedRecord.inFile(entry.log(), name.path(), entry.text())
+                : entry.log();
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.document.Format;
@@ -15,7 +17,9 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.OutputTarget;
 
 /**
@@ -31,6 +35,9 @@ public final class FolderNames {
 
     /** For each input file in the folder, why it cannot be cleaned in place. */
     private final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
+
+    /** The subfolder of each input file whose id has one. */
+    private @Nullable Map<String, String> subfolders;
 
     public FolderNames(FolderTarget target, ReadSettings options, OutputTarget output) {
         this.target = target;
@@ -68,12 +75,27 @@ public final class FolderNames {
                 + (markdown ? ".md" : format.suffix());
     }
 
-    private static String ofWholeFile(Origin origin) {
+    private String ofWholeFile(Origin origin) {
         String name = Decompression.withoutSuffix(
                 String.valueOf(Path.of(origin.file()).getFileName()));
-        return origin.folder()
+        return subfolders().getOrDefault(origin.file(), origin.folder())
                 + name
                 + (Format.of(name).equals(Optional.of(Format.JSONL)) ? "" : OutputFormat.JSON.suffix());
+    }
+
+    /** Lists the inputs again, once, to tell apart the files that share a name. */
+    private synchronized Map<String, String> subfolders() {
+        if (subfolders == null) {
+            try {
+                subfolders = InputDocuments.sources(target.inputs(), options, new Notices()).stream()
+                        .filter(file -> !file.id().numbered().isEmpty())
+                        .collect(Collectors.toMap(
+                                FolderFiles.Entry::name, file -> file.id().folder(), (one, _) -> one));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return subfolders;
     }
 
     private boolean isSource(String name, Path source) {

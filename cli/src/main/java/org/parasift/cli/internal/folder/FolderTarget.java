@@ -185,6 +185,10 @@ public final class FolderTarget implements Closeable {
         return staged;
     }
 
+    List<String> inputs() {
+        return inputs;
+    }
+
     public Path path() {
         return path;
     }

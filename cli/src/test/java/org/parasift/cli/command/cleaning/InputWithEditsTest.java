@@ -125,6 +125,64 @@ class InputWithEditsTest {
         assertThat(restore(out)).isEqualTo(Files.readString(in));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'u1': {'text': 'Talks'}, 'u2': {'text': 'Talks'}, 'u3': null, 'u4': {'error': 404}}",
+                "{'count': 2, 'articles': {'u1': {'text': 'Talks'}, 'u2': {'text': 'Talks'}}}"
+            })
+    void keysBecomeIdsInAConversion(String content) throws IOException {
+        assertThat(clean(write("a.json", content), "--to", "csv").out()).isEqualTo("id,text\nu1,Talks\nu2,Talks\n");
+    }
+
+    @Test
+    void jsonFilesOfOneNameStayApartInAFolder() throws IOException {
+        for (String month : new String[] {"may", "june"}) {
+            Files.createDirectory(root.resolve(month));
+            write(month + "/a.json", "[{'id': '" + month + "', 'text': 'Talks'}]");
+        }
+        clean(root.resolve("may"), root.resolve("june"), "--out-dir", root.resolve("out"))
+                .succeeded();
+        assertThat(read(root.resolve("out/may/a.json"))).contains("'may'");
+        assertThat(read(root.resolve("out/june/a.json"))).contains("'june'");
+    }
+
+    @Test
+    void anObjectWithoutATextGetsAFileToo() throws IOException {
+        String content = "{'id': 'a', 'text': 'Advert'}␊{'id': 'b', 'error': 404}␊";
+        Path out = root.resolve("out");
+        assertThat(clean(write("a.jsonl", content), "--out-dir", out, "--removed", root.resolve("log"))
+                        .code())
+                .isEqualTo(1);
+        assertThat(read(out.resolve("b.json"))).isEqualTo("{'id': 'b', 'error': 404, 'parasift': R}␊");
+        assertThat(restore(out)).isEqualTo(expand(content));
+    }
+
+    @Test
+    void linesOfWrappersMayBeginWithAnEmptyPage() throws IOException {
+        Path file = write("a.jsonl", "{'page': 1, 'items': []}␊{'page': 2, 'items': [{'text': 'Advert'}]}␊");
+        clean(file, "--out-dir", root.resolve("out")).succeeded();
+        assertThat(read(root.resolve("out/a.jsonl")))
+                .isEqualTo("{'page': 1, 'items': []}␊{'page': 2, 'items': [{'text': '', 'parasift': R}]}␊");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"a.json|[{'text': 'Talks'}]", "a.csv|id,text␊1,Talks␊"})
+    void theMarkOfAnotherCharsetIsNotWritten(String name, String content) throws IOException {
+        Path file = Files.writeString(root.resolve(name), "\uFEFF" + expand(content), Charset.forName("UTF-16LE"));
+        assertThat(clean(file).out()).contains("Talks").doesNotContain("\uFEFF");
+    }
+
+    @Test
+    void theLastEmptyRowsGetTheAddedColumns() throws IOException {
+        assertThat(clean(write("a.csv", "id,text␊1,Talks␊,␊id,text␊,␊"), "--mark-duplicates")
+                        .out())
+                .isEqualTo("id,text,parasift_duplicate_of\n1,Talks,\n,,\n,,\n");
+    }
+
     @Test
     void aRowThatCannotBeDecodedIsWrittenOnlyWithAMark() throws IOException {
         byte[] table = "id,text\n1,Talks\n2,Talks café\n".getBytes(Charset.forName("windows-1252"));

@@ -105,7 +105,7 @@ class RoundTripTest {
         Form form = begin(seed);
         byte[] original = content(form, false);
         Path file = Files.write(root.resolve("in." + form.suffix), original);
-        Path log = root.resolve(".parasift.in." + form.suffix + ".removed.jsonl");
+        Path log = root.resolve("in." + form.suffix + ".parasift.removed");
         List<Object> command = command(form, form.outputs.get(0));
         command.addAll(List.of(file, "-o", file));
 

@@ -70,6 +70,7 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
                 case TEXT -> options.withText(change.getValue());
                 case ARTICLE -> options.withArticle(change.getValue());
                 case PARAGRAPH -> options.withParagraph(change.getValue());
+                case TEASER -> options.withTeaser(change.getValue());
                 default -> options;
             };
         }
@@ -155,6 +156,9 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
             if (better.isPresent() && (!isFirstRow || better.get().isEvidentAtOnce())) {
                 recorded.remove(Field.TEXT);
                 changes.put(Field.TEXT, better.get().column().name());
+                if (better.get().isOfTeaser()) {
+                    changes.put(Field.TEASER, named.name());
+                }
                 notes.add(better.get().note());
                 return Evidence.REPLACED;
             }

@@ -47,8 +47,9 @@ final class TextColumn {
      * The column to read instead.
      *
      * @param isEvidentAtOnce whether the first record of a stream is enough to show it
+     * @param isOfTeaser whether the replaced column has teasers, and so texts too
      */
-    record Replacement(ColumnProfile column, String note, boolean isEvidentAtOnce) {}
+    record Replacement(ColumnProfile column, String note, boolean isEvidentAtOnce, boolean isOfTeaser) {}
 
     TextColumn(ColumnSurvey survey, ColumnProfile named, ColumnRequest request, boolean isRecorded) {
         this.survey = survey;
@@ -91,12 +92,11 @@ final class TextColumn {
                 "the text is read from " + quote(better.name()) + ", because " + quote(named.name()) + " " + reason
                         + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others))
                         + " (see --text-column)";
-        return new Replacement(better, note, isEvidentAtOnce);
+        return new Replacement(better, note, isEvidentAtOnce, false);
     }
 
     private Replacement replaceTeaser(ColumnProfile whole) {
-        String gaps = whole.filled() < named.filled() ? ", though some rows have nothing else" : "";
-        return replace(whole, "holds teasers" + gaps, true);
+        return new Replacement(whole, replace(whole, "holds teasers", true).note(), true, true);
     }
 
     /** Returns the other columns that can be the text, the most likely first. */

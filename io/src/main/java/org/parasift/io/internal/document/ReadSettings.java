@@ -27,6 +27,9 @@ public final class ReadSettings implements Serializable {
     private final long firstLine;
     private final String[] outputs;
 
+    /** The name of the {@link Field#TEASER}, or an empty string. */
+    private final String teaser;
+
     private enum Flag {
         /** A text in a table or in JSON is a single paragraph. */
         WHOLE_RECORDS,
@@ -39,22 +42,26 @@ public final class ReadSettings implements Serializable {
         AMBIGUOUS_ROWS
     }
 
-    private ReadSettings(ReadOptions options, EnumSet<Flag> flags, long firstLine, String[] outputs) {
+    private ReadSettings(ReadOptions options, EnumSet<Flag> flags, long firstLine, String[] outputs, String teaser) {
         this.options = options;
         this.flags = flags;
         this.firstLine = firstLine;
         this.outputs = outputs;
+        this.teaser = teaser;
     }
 
     /** Returns the settings of a program that uses the library. */
     public static ReadSettings of(ReadOptions options) {
-        return new ReadSettings(options, EnumSet.noneOf(Flag.class), 1, new String[0]);
+        return new ReadSettings(options, EnumSet.noneOf(Flag.class), 1, new String[0], "");
     }
 
     /** Returns the options of the table and JSON parsers; {@code apart} keeps the paragraphs of an article separate. */
     public RecordOptions ofRecords(String file, boolean apart) {
         Map<Field, String> fields = new EnumMap<>(
                 Map.of(Field.TEXT, text(), Field.ID, id(), Field.ARTICLE, article(), Field.PARAGRAPH, paragraph()));
+        if (!teaser.isEmpty()) {
+            fields.put(Field.TEASER, teaser);
+        }
         return new RecordOptions(
                 file,
                 new FieldNames(fields),
@@ -89,7 +96,7 @@ public final class ReadSettings implements Serializable {
     }
 
     public ReadSettings withFirstLine(long line) {
-        return new ReadSettings(options, flags, line, outputs);
+        return new ReadSettings(options, flags, line, outputs, teaser);
     }
 
     /** {@return the results of the run, which the listing of a folder leaves out; each starts with the folder's name} */
@@ -98,7 +105,7 @@ public final class ReadSettings implements Serializable {
     }
 
     public ReadSettings withOutputs(List<String> paths) {
-        return new ReadSettings(options, flags, firstLine, paths.toArray(new String[0]));
+        return new ReadSettings(options, flags, firstLine, paths.toArray(new String[0]), teaser);
     }
 
     public boolean wholeRecords() {
@@ -137,6 +144,11 @@ public final class ReadSettings implements Serializable {
 
     public ReadSettings withText(String text) {
         return with(options.withText(text));
+    }
+
+    /** Returns a copy that reads a record's text from this field if the text field is empty. */
+    public ReadSettings withTeaser(String name) {
+        return new ReadSettings(options, flags, firstLine, outputs, name);
     }
 
     public String id() {
@@ -228,7 +240,7 @@ public final class ReadSettings implements Serializable {
     }
 
     private ReadSettings with(ReadOptions changed) {
-        return new ReadSettings(changed, flags, firstLine, outputs);
+        return new ReadSettings(changed, flags, firstLine, outputs, teaser);
     }
 
     private ReadSettings with(Flag flag, boolean isSet) {
@@ -238,11 +250,10 @@ public final class ReadSettings implements Serializable {
         } else {
             changed.remove(flag);
         }
-        return new ReadSettings(options, changed, firstLine, outputs);
+        return new ReadSettings(options, changed, firstLine, outputs, teaser);
     }
 
     /** Lists all options. Checkpoints of interrupted runs store this text, so it must stay stable. */
-    /** Output folders and checkpoints store this text, so a change keeps their runs from being resumed. */
     @Override
     public String toString() {
         return "ReadOptions[format=" + format() + ", lenient=" + lenient() + ", article=" + article() + ", paragraph="

@@ -42,7 +42,9 @@ public enum Field {
     /** The confidence in the label. */
     SURE("sure", "--sure-column", ""),
     /** The site that the article comes from. */
-    SITE("site", "--site-column", "");
+    SITE("site", "--site-column", ""),
+    /** The teaser that the text has displaced. It is the text of a record that has no other. */
+    TEASER("teaser", "--text-column", "");
 
     /** The separators in a name, besides whitespace. */
     private static final String SEPARATORS = "-_.#\uFEFF\u200B";

@@ -44,6 +44,7 @@ public final class FieldBinding {
     private final int[] wholes;
 
     private final int answer;
+    private final int teaser;
 
     private FieldBinding(FieldNames fields, List<List<String>> paths, int first, @Nullable TextField ranking) {
         this.fields = fields;
@@ -55,6 +56,7 @@ public final class FieldBinding {
                 .filter(i -> Teaser.mayHoldWhole(paths.get(i).getLast()))
                 .toArray();
         this.answer = fields.isWanted(Field.LABEL) ? names.indexOf(ANSWER) : -1;
+        this.teaser = fields.isWanted(Field.TEASER) && first >= 0 ? names.indexOf(fields.name(Field.TEASER)) : -1;
     }
 
     /** Binds the columns of a table, in which {@link FieldNames} has found the {@code text} column, or -1. */
@@ -86,11 +88,14 @@ public final class FieldBinding {
 
     /** Returns whether the text may be in another field from record to record. */
     public boolean varies() {
-        return choice != null;
+        return choice != null || teaser >= 0;
     }
 
     /** Returns the index of the field that holds the text of a record, or -1 if none can. */
     public int text(IntFunction<String> values) {
+        if (teaser >= 0 && TextField.isEmpty(values.apply(first)) && !TextField.isEmpty(values.apply(teaser))) {
+            return teaser;
+        }
         return choice == null ? first : choice.choose(values);
     }
 

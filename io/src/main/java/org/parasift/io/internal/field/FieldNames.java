@@ -46,7 +46,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
 
     /** Returns whether a field is required. */
     boolean isNeeded(Field field) {
-        return field == Field.LABEL || (field == Field.TEXT && textNeeded) || (isNamed(field) && !isAbsent(field));
+        return field == Field.LABEL
+                || (field == Field.TEXT && textNeeded)
+                || (isNamed(field) && !isAbsent(field) && field != Field.TEASER);
     }
 
     /** Returns the required fields. */

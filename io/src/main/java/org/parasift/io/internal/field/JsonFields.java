@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -123,6 +124,20 @@ public final class JsonFields {
 
     /** Finds the id and text. */
     public Found find(ParsedJson object) {
+        Found found = findText(object);
+        if (!names.isWanted(Field.TEASER) || !TextField.isEmpty(Objects.requireNonNullElse(found.text(), ""))) {
+            return found;
+        }
+        ParsedJson teaser = object;
+        for (String name : names.name(Field.TEASER).split("\\.", -1)) {
+            teaser = teaser == null ? null : teaser.get(name);
+        }
+        return teaser == null || !teaser.isString()
+                ? found
+                : new Found(object, found.id, Text.of(teaser.scalar(), teaser), false, found.members);
+    }
+
+    private Found findText(ParsedJson object) {
         ParsedJson requested = object.get(textName);
         Map<List<String>, Member> members = new LinkedHashMap<>();
         if (requested == null) {

@@ -1,10 +1,9 @@
 package org.parasift.io.internal.files;
 
 import java.io.Serializable;
-import org.parasift.io.internal.read.FileIds;
 
 /**
- * What stands for a file in the ids of its records, where its name alone would also name those of another file. {@link FileIds}
+ * What stands for a file in the ids of its records, where its name alone would also name those of another file. {@code FileIds}
  * chooses the values. Each is empty if the name is enough.
  *
  * @param whole for a file that is one article
@@ -26,6 +25,11 @@ public record FileId(String whole, String numbered, String exported) implements 
     /** Returns the part of an id before the record's number. */
     public String numberedOr(String name) {
         return (numbered.isEmpty() ? name : numbered) + ":";
+    }
+
+    /** Returns the folders in the id of the file's records, each followed by a slash. */
+    public String folder() {
+        return numbered.isEmpty() ? "" : numbered.substring(PATH_START.length(), numbered.lastIndexOf('/') + 1);
     }
 
     /** Returns the part of an id before the number of an exported article. */

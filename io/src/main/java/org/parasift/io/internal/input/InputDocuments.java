@@ -135,8 +135,14 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
      * @throws IOException if a folder cannot be listed
      */
     public static InputDocuments list(List<String> names, ReadSettings options, Opener files) throws IOException {
-        List<FolderFiles.Entry> sources = new ArrayList<>();
         Notices notices = new Notices();
+        return new InputDocuments(sources(names, options, notices), options, files, names, notices);
+    }
+
+    /** Lists the files among local inputs, with their ids. */
+    public static List<FolderFiles.Entry> sources(List<String> names, ReadSettings options, Notices notices)
+            throws IOException {
+        List<FolderFiles.Entry> sources = new ArrayList<>();
         for (String name : names) {
             if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
                 sources.addAll(FolderFiles.entries(name, options, notices));
@@ -146,7 +152,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         }
         Map<String, FileId> ids = FileIds.of(sources, options.format(), InputDocuments::absolute);
         sources.replaceAll(source -> source.identified(ids));
-        return new InputDocuments(sources, options, files, names, notices);
+        return sources;
     }
 
     private static String absolute(String name) {

@@ -13,6 +13,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.record.JsonRecord;
@@ -214,6 +215,13 @@ public final class RemovedRecord {
             line.put("source", Base64.getEncoder().encodeToString(source));
         }
         return source.length == 0 || isComplete ? line : line.putJson("incomplete", "true");
+    }
+
+    /** Adds to the log line of a failed record the file to which it was written, and the checksum of that. */
+    public static String inFile(String line, String file, String output) {
+        byte[] original =
+                Base64.getDecoder().decode(JsonSyntax.tree(line).path("source").asText());
+        return withChecksums(with(line, new JsonWriter().put("file", file)), output, original);
     }
 
     /** Formats the log line for the input after the last record, and the output after it. */

@@ -82,7 +82,7 @@ public final class Restorer {
         for (List<JsonNode> lines = nextFile(); !lines.isEmpty(); lines = nextFile()) {
             JsonNode record = lines.getLast();
             boolean untouched = inPlace && !record.path("replaced").asText().isEmpty() && isFailure(record);
-            if (untouched || isLost(record)) {
+            if (untouched || (!record.has("file") && isLost(record))) {
                 continue;
             }
             String name = fileName(record);

@@ -41,12 +41,20 @@ record JsonNesting(JsonFields fields) {
      * @param starts the offset of each object to read
      * @param unread the member name of each text outside those objects
      * @param arrays the names of the members that hold those objects
-     * @param values the names of the scalar members
+     * @param values the names of the members that are scalars, or objects without a text
+     * @param keys the names of the members that are themselves such an object
      */
-    record Contents(List<Integer> starts, List<String> unread, Set<String> arrays, List<String> values) {}
+    record Contents(
+            List<Integer> starts, List<String> unread, Set<String> arrays, List<String> values, List<String> keys) {
+        /** Returns whether most members are one record each, as in a map from URLs to articles. */
+        boolean isKeyed() {
+            return keys.size() > 1 && keys.size() > values.size() + arrays.size() - keys.size();
+        }
+    }
 
     Contents contents(String wrapper) {
-        Contents contents = new Contents(new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new ArrayList<>());
+        Contents contents = new Contents(
+                new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new ArrayList<>(), new ArrayList<>());
         try (JsonParser parser = JsonSyntax.parser(wrapper)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -74,6 +82,9 @@ record JsonNesting(JsonFields fields) {
                 JsonNode object = JsonTrees.mapper().readTree(parser);
                 texts = texts || containsText(object, true);
                 inObjects += texts ? 0 : unreadTexts(object, depth > 0);
+                if (depth == 0) {
+                    (texts ? into.keys : into.values).add(name);
+                }
             } else if (token == JsonToken.VALUE_STRING
                     && (isProse(parser.getText(), depth > 0)
                             || (depth > 0

@@ -76,14 +76,11 @@ public final class JsonReader extends DataReader {
     /** The records that are read but not yet returned: the rows of a table, and objects without a text. */
     private final Deque<DataRecord> ready = new ArrayDeque<>();
 
-    /** The leading objects of an array that have no text. They describe the articles if a wrapper follows, and fail otherwise. */
+    /** The leading objects that have no text. They describe the articles if a wrapper follows, and fail otherwise. */
     private final List<DataRecord> descriptions = new ArrayList<>();
 
     private boolean hasRecordOutsideWrapper;
     private boolean mayHoldSeveral = true;
-
-    /** Whether the keys of the open wrapper are the ids of its records. */
-    private boolean isKeyed;
 
     private @Nullable Layout layout;
     private boolean mayWait;
@@ -168,7 +165,7 @@ public final class JsonReader extends DataReader {
                 release();
                 break;
             }
-            isKeyed &= objects.isInWrapper();
+
             try {
                 if (objects.problem().isEmpty()) {
                     readObject();
@@ -232,7 +229,7 @@ public final class JsonReader extends DataReader {
         }
         boolean describes = mayDescribeWrappers(line, found);
         if (describes && !arrays.isEmpty()) {
-            objects.open(List.of());
+            objects.open(List.of(), false);
         } else if (describes && descriptions.size() < MAX_DESCRIPTIONS) {
             descriptions.add(record(line, found, excerpt(body, false), Optional.empty()));
         } else {
@@ -245,8 +242,7 @@ public final class JsonReader extends DataReader {
         JsonNode tree = JsonSyntax.tree(line);
         Optional<JsonTable> table = JsonTable.of(body, tree, options.fields());
         if (table.isEmpty()) {
-            isKeyed = JsonRows.isKeyed(tree, options.fields()) && unwrap(line, false);
-            return isKeyed;
+            return JsonRows.isKeyed(tree, options.fields()) && unwrap(line, false);
         }
         notices.add("read one JSON object as a table of records", where());
         JsonExcerpt whole = excerpt(body, true);
@@ -266,9 +262,12 @@ public final class JsonReader extends DataReader {
         return true;
     }
 
-    /** Returns whether an element of the file's array is like the header of an SQL export, with no sign of an article. */
+    /** Returns whether an object has no sign of an article, like the header of an SQL export. A line on a pipe cannot wait. */
     private boolean mayDescribeWrappers(String line, JsonFields.Found found) {
-        if (!found.has(Problem.ABSENT) || hasRecordOutsideWrapper || !objects.isInArray() || objects.isInWrapper()) {
+        if (!found.has(Problem.ABSENT)
+                || hasRecordOutsideWrapper
+                || !(objects.isInArray() || findsLast)
+                || objects.isInWrapper()) {
             return false;
         }
         JsonNode object = found.object().tree();
@@ -302,7 +301,7 @@ public final class JsonReader extends DataReader {
         reportNested(line, located);
         boolean mayBeBlank = blankTexts || (!labelled && (articles.isPending() || articles.inArticles()));
         JsonFields.Found found = located.text() == null && mayBeBlank ? fields.blank(located) : located;
-        Optional<String> key = isKeyed && found.id() == null ? key(excerpt) : Optional.empty();
+        Optional<String> key = objects.isKeyed() && found.id() == null ? key(excerpt) : Optional.empty();
         String keyMember = key.map(
                         id -> JsonObject.quote(options.fields().name(Field.ID)) + ": " + JsonObject.quote(id))
                 .orElse("");
@@ -382,13 +381,14 @@ public final class JsonReader extends DataReader {
             notices.add(
                     WRAPPER_FIELDS, where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
         }
+        layout = descriptions.isEmpty() ? layout : null;
         layout(true);
         for (DataRecord description : descriptions.reversed()) {
             description.json().ifPresent(json -> objects.putBack(json.excerpt().text()));
-            elements--;
+            elements -= objects.isInArray() ? 1 : 0;
         }
         descriptions.clear();
-        objects.open(byteOffsets(line, contents.starts()));
+        objects.open(byteOffsets(line, contents.starts()), contents.isKeyed());
         arrays.addAll(arrays.size() < MAX_NAMES ? contents.arrays() : Set.of());
         fields.forget();
         contents.unread().forEach(this::reportUnread);

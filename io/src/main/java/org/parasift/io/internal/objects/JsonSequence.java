@@ -65,7 +65,7 @@ public final class JsonSequence {
     private String problem = "";
     private String head = "";
 
-    private record Wrapper(long base, Iterator<Integer> starts, long end) {}
+    private record Wrapper(long base, Iterator<Integer> starts, long end, boolean isKeyed) {}
 
     /** Creates the sequence of a file, given the text that precedes it. */
     public JsonSequence(ByteWindow window, RecordOptions options, Notices notices, String before) {
@@ -395,13 +395,13 @@ public final class JsonSequence {
         return count;
     }
 
-    /** Replaces the current object with the objects inside it that begin at these byte offsets. */
-    void open(List<Integer> starts) {
+    /** Replaces the current object with the objects inside it that begin at these byte offsets, and whose keys may be their ids. */
+    void open(List<Integer> starts, boolean isKeyed) {
         if (wrappers.size() == MAX_DEPTH) {
             throw new MalformedDataException(0, "deeply nested articles", "at most " + MAX_DEPTH + " levels");
         }
         long base = window.offset(window.start());
-        wrappers.push(new Wrapper(base, starts.iterator(), base + size));
+        wrappers.push(new Wrapper(base, starts.iterator(), base + size, isKeyed));
         size = 0;
         lineFeeds = 0;
     }
@@ -424,6 +424,11 @@ public final class JsonSequence {
     /** Returns whether the window has all bytes of the piece. */
     boolean isComplete() {
         return head.isEmpty() && (!ended || size > 0);
+    }
+
+    /** Returns whether the piece is in a wrapper whose keys are ids. */
+    boolean isKeyed() {
+        return !wrappers.isEmpty() && wrappers.element().isKeyed;
     }
 
     /** Returns whether an open wrapper has another object, which has then arrived. */

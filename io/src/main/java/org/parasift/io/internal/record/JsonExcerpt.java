@@ -40,6 +40,13 @@ public record JsonExcerpt(String before, String body, String lineEnd, String tai
         return before + body + lineEnd + tail;
     }
 
+    /** Returns a copy without a leading byte order mark. */
+    public JsonExcerpt withoutMark() {
+        return before.startsWith("\uFEFF")
+                ? new JsonExcerpt(before.substring(1), body, lineEnd, tail, layout, place)
+                : this;
+    }
+
     /** Returns a copy for the last record of a file. */
     public JsonExcerpt endingFile(String rest, boolean isFirst) {
         return new JsonExcerpt(before, body, lineEnd, rest, layout, isFirst ? Place.ONLY : Place.LAST);

@@ -60,10 +60,15 @@ public final class RowExcerpt {
             copied = end;
         }
         lines.append(before.text(copied, before.bytes.length()));
+        return widenEmptyRows(lines.toString(), separator, addedColumns.size());
+    }
+
+    /** Adds so many cells to each line that has only separators. */
+    public static String widenEmptyRows(String lines, char separator, int count) {
         String one = String.valueOf(separator);
         return Pattern.compile("(?m)^(?:" + Pattern.quote(one) + ")++$")
                 .matcher(lines)
-                .replaceAll("$0" + Matcher.quoteReplacement(one.repeat(addedColumns.size())));
+                .replaceAll("$0" + Matcher.quoteReplacement(one.repeat(count)));
     }
 
     /** Returns whether the row was small enough to keep. */

@@ -51,7 +51,11 @@ final class TableColumns {
         columns.forEach((field, column) -> {
             names.put(field, header.get(column));
             boolean later = field == Field.TEXT && binding.varies();
-            if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH && !later) {
+            if (field != Field.ID
+                    && field != Field.ARTICLE
+                    && field != Field.PARAGRAPH
+                    && field != Field.TEASER
+                    && !later) {
                 tell(field, column);
             }
         });

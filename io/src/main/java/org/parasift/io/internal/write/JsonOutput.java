@@ -72,13 +72,16 @@ final class JsonOutput implements RecordWriter {
 
     private Supplier<String> prepare(InputDocument document, int index, Edit edit) {
         JsonRecord record = (JsonRecord) document.origin().records().get(index);
-        JsonExcerpt excerpt = record.excerpt();
+        // The mark of another charset would only keep many JSON parsers from reading the output.
+        JsonExcerpt excerpt = document.origin().encoding().isEmpty()
+                ? record.excerpt()
+                : record.excerpt().withoutMark();
         Mode mode = mode(document.origin(), excerpt);
         Optional<String> value = edit.omits() ? Optional.empty() : Optional.of(value(document, index, edit, mode));
         return () -> {
             hasLastRecord = excerpt.place() != JsonExcerpt.Place.OTHER;
             return switch (record) {
-                case BrokenJson broken -> frames.replace(broken, mode, value.orElseThrow());
+                case BrokenJson broken -> frames.replace(broken.in(excerpt), mode, value.orElseThrow());
                 case JsonObject object
                 when mode != Mode.RECORDS && object.tableRow().isPresent() ->
                     addRow(object.tableRow().get(), excerpt, mode, value);

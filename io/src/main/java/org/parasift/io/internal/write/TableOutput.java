@@ -129,7 +129,9 @@ final class TableOutput implements RecordWriter {
 
     /** Returns the lines before a row, with the columns that the input lacks. */
     private String before(TableRow row) {
-        return row.excerpt().orElseThrow().before(places(row.header()).added);
+        String lines = row.excerpt().orElseThrow().before(places(row.header()).added);
+        // Only the mark of UTF-8 stays.
+        return lines.startsWith("\uFEFF") && row.header().byteOrderMark().isEmpty() ? lines.substring(1) : lines;
     }
 
     @Override
@@ -145,12 +147,18 @@ final class TableOutput implements RecordWriter {
     @Override
     public String end(Optional<TableRow.Header> header, String rest) {
         if (copiedHead != null) {
-            // A last header would lack the added columns, and so be read as a malformed row.
-            return order.flush() + (columns.isEmpty() || rest.isBlank() ? rest : "");
+            return order.flush() + (columns.isEmpty() || header.isEmpty() ? rest : widened(rest, header.get()));
         }
         return header.or(table::headerOfPlaceholders)
                         .map(names -> table.begin(names, false))
                         .orElse("")
                 + order.flush();
+    }
+
+    /** Returns the blank lines and empty rows after the last row. A header there would lack the added columns, and goes. */
+    private String widened(String rest, TableRow.Header header) {
+        String blank = rest.replaceAll("(?m)^.*[\\p{L}\\p{N}].*\\R?", "");
+        return RowExcerpt.widenEmptyRows(
+                blank, header.separator(), places(header).added.size());
     }
 }
