@@ -80,7 +80,11 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     boolean yieldsProse(Map<Field, String> columns) {
         ColumnProfile texts = new ColumnProfile("");
         Reading<Boolean> sample = reader -> {
-            for (int i = 0; i < FIRST_RECORDS && ColumnSurvey.next(reader) instanceof DataRecord record; i++) {
+            for (int i = 0; i < FIRST_RECORDS; i++) {
+                DataRecord record = ColumnSurvey.next(reader);
+                if (record == null) {
+                    break;
+                }
                 texts.add(record.text(Field.TEXT));
             }
             return texts.isProse();

@@ -53,7 +53,7 @@ public record Origin(
      *
      * @param index the index of the paragraph, or -1 for a blank one
      * @param position the index of the record among the paragraph rows of its file
-     * @param restored the record that {@code restore} writes in its turn, which is another one if articles are interleaved
+     * @param restored the record that is restored in its turn, which is another one if articles are interleaved
      */
     public record ParagraphRow(int index, long position, SourceRecord restored) {}
 

@@ -101,7 +101,7 @@ final class SharedNames {
     /** Labelled near-copies count as two texts, so that they do not end up in different folds unnoticed. */
     private boolean isCopy(String text, String earlier) {
         int start = (earlier.length() - PASSAGE) / 2;
-        return start <= 0 || isLabelled
+        return (start <= 0 || isLabelled)
                 ? text.equals(earlier)
                 : text.contains(earlier.substring(start, start + PASSAGE));
     }

@@ -168,9 +168,9 @@ public final class CleanedRecords {
         if (document instanceof InputDocument.Failed failure) {
             of(failure);
         } else if (document instanceof InputDocument.Text text && writer.remembers(text, options.skipOffTopic)) {
-            prepare(text, cleaner.apply(text), "", Optional.empty()).get();
+            var _ = prepare(text, cleaner.apply(text), "", Optional.empty()).get();
         } else {
-            writer.prepare(document, Edit.adding("{}", Collections.nCopies(columns.size(), "")))
+            var _ = writer.prepare(document, Edit.adding("{}", Collections.nCopies(columns.size(), "")))
                     .get();
         }
     }

@@ -121,9 +121,9 @@ public final class PredictedRows {
     /** Skips a record that an interrupted run wrote. It is predicted again only if later output depends on the result. */
     public void skip(InputDocument document, Supplier<Result> prediction) {
         if (document instanceof InputDocument.Failed failure) {
-            prepare(failure).get();
+            var _ = prepare(failure).get();
         } else if (writer != null && document instanceof InputDocument.Text text) {
-            prepare(text, writer.remembers(text, false) ? prediction.get() : Result.NONE)
+            var _ = prepare(text, writer.remembers(text, false) ? prediction.get() : Result.NONE)
                     .get();
         }
     }

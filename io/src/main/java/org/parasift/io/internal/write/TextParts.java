@@ -44,7 +44,7 @@ final class TextParts {
         List<String> texts = cleaned.flatMap(article -> trace(parts, article)).orElseGet(() -> inFirst(parts, text));
 
         List<JsonSpan> spans = JsonSpan.stringsOf(value);
-        Map<JsonNode, Integer> indices = new IdentityHashMap<>();
+        IdentityHashMap<JsonNode, Integer> indices = new IdentityHashMap<>();
         if (number(tree, indices, 0) != spans.size()) {
             return JsonObject.quote(text); // a key occurs twice, so the tree lacks some of the strings
         }
@@ -66,7 +66,7 @@ final class TextParts {
     }
 
     /** Numbers the strings of a value in order, from {@code first}. Returns the next number. */
-    private static int number(JsonNode node, Map<JsonNode, Integer> indices, int first) {
+    private static int number(JsonNode node, IdentityHashMap<JsonNode, Integer> indices, int first) {
         if (node.isTextual()) {
             indices.put(node, first);
             return first + 1;
