@@ -1,5 +1,6 @@
 package org.parasift.io;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.parasift.io.internal.binary.RowSource;
 import org.parasift.io.internal.data.DataReaders;
@@ -28,7 +30,7 @@ class NewFormatTest {
         }
 
         @Override
-        public Row next() throws IOException {
+        public @Nullable Row next() throws IOException {
             String line = lines.readLine();
             return line == null
                     ? null
@@ -49,7 +51,7 @@ class NewFormatTest {
     @Test
     void theFieldsAreChosenAndAllPassThrough() throws IOException {
         try (DataReader reader = open("Export of March\nUUID :: outlet :: body\n7 :: Andes Wire :: The envoys met.")) {
-            DataRecord record = reader.next();
+            DataRecord record = requireNonNull(reader.next());
             assertThat(record.text(Field.ID)).isEqualTo("7");
             assertThat(record.text(Field.TEXT)).isEqualTo("The envoys met.");
             assertThat(JsonRecords.of(record.row().orElseThrow()))
@@ -61,7 +63,7 @@ class NewFormatTest {
     @Test
     void paragraphRowsAreRecognized() throws IOException {
         try (DataReader reader = open("article :: paragraph :: text\na :: 0 :: Talks\na :: 1 :: They met.")) {
-            assertThat(reader.next().text(Field.ARTICLE)).isEqualTo("a");
+            assertThat(requireNonNull(reader.next()).text(Field.ARTICLE)).isEqualTo("a");
             assertThat(reader.inArticles()).isTrue();
         }
     }

@@ -185,7 +185,7 @@ class TableOutputTest {
                 if (resumed) {
                     records.skip(first, text -> cleaner.clean(text.article()));
                 } else {
-                    records.prepare(first, cleaner.clean(first.article()), "", Optional.empty())
+                    var _ = records.prepare(first, cleaner.clean(first.article()), "", Optional.empty())
                             .get();
                 }
                 last.add(records.prepare(second, cleaner.clean(second.article()), "", Optional.empty())
