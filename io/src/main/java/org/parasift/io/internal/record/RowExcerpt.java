@@ -47,8 +47,8 @@ public final class RowExcerpt {
 
     /** Returns the lines before the row, with more columns in each header and in each row of empty cells. */
     public String before(List<String> addedColumns) {
-        if (before.bytes.isEmpty() || addedColumns.isEmpty()) {
-            return before.text(0, before.bytes.length());
+        if (before.bytes.isEmpty()) {
+            return "";
         }
         String names = addedColumns.stream()
                 .map(name -> separator + quote(name, separator))
@@ -97,8 +97,7 @@ public final class RowExcerpt {
             throw new IllegalStateException("an oversized row has no source");
         }
         Splice edited = new Splice(row);
-        int columns = replaced.isEmpty() && added.isEmpty() ? 0 : width;
-        for (int i = 0; i < Math.min(columns, row.count()); i++) {
+        for (int i = 0; !replaced.isEmpty() && i < Math.min(width, row.count()); i++) {
             String value = replaced.get(i);
             if (value != null) {
                 DelimitedRow.Cell cell = row.range(i);
@@ -107,7 +106,7 @@ public final class RowExcerpt {
             }
         }
         StringBuilder more = new StringBuilder();
-        for (int i = row.count(); i < columns && (!added.isEmpty() || hasAnyFrom(i, replaced)); i++) {
+        for (int i = row.count(); i < width && (!added.isEmpty() || hasAnyFrom(i, replaced)); i++) {
             more.append(separator).append(quote(replaced.getOrDefault(i, ""), separator));
         }
         added.forEach(value -> more.append(separator).append(quote(value, separator)));
@@ -202,13 +201,16 @@ public final class RowExcerpt {
 
     /** Copies a row from left to right, replacing ranges of its bytes. */
     private static final class Splice {
+        /** Room for the usual added columns. */
+        private static final int SPARE = 64;
+
         private final DelimitedRow row;
         private final StringBuilder text;
         private int copied;
 
         Splice(DelimitedRow row) {
             this.row = row;
-            this.text = new StringBuilder(row.size());
+            this.text = new StringBuilder(row.size() + SPARE);
         }
 
         Splice replace(int from, int to, String replacement) {

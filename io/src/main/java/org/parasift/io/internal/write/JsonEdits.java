@@ -82,7 +82,12 @@ final class JsonEdits {
         }
         String indent = object.substring(1, first);
         String comma = "{,".indexOf(object.charAt(end - 1)) >= 0 ? "" : ",";
-        return object.substring(0, end) + comma + (indent.contains("\n") ? indent : " ") + KEY + ": " + results
-                + object.substring(end);
+        String member = comma + (indent.contains("\n") ? indent : " ") + KEY + ": ";
+        return new StringBuilder(object.length() + member.length() + results.length())
+                .append(object, 0, end)
+                .append(member)
+                .append(results)
+                .append(object, end, object.length())
+                .toString();
     }
 }

@@ -75,6 +75,9 @@ final class RegularTable {
     /** Returns the rows of a record, creating one for an article that has none. A single failed JSON record has none. */
     static List<TableRow> rows(InputDocument document) {
         Origin origin = document.origin();
+        if (origin.records().size() == 1 && origin.records().getFirst() instanceof TableRow row) {
+            return List.of(row);
+        }
         if (document instanceof InputDocument.Text text && origin.records().isEmpty()) {
             return List.of(TableRow.of(
                     new TreeMap<>(Map.of("id", text.id(), "text", text.article().text()))));
