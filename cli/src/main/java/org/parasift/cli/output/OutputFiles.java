@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -140,8 +139,7 @@ public final class OutputFiles implements AutoCloseable {
             lengths[i] = base[i];
             if (isEnding && last.hasCompleted(paths.get(i))) {
                 // The run was interrupted as it ended. Its last step is undone, and it continues from the checkpoint.
-                Path file = AtomicFile.linked(paths.get(i));
-                Files.move(file, FileReplacement.partial(file), StandardCopyOption.REPLACE_EXISTING);
+                FileReplacement.reopen(AtomicFile.linked(paths.get(i)));
             }
         }
     }

@@ -40,6 +40,11 @@ public final class FileReplacement {
         Files.move(content, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Turns a completed file into its {@link #partial} again, so that a run can continue it. */
+    public static void reopen(Path file) throws IOException {
+        Files.move(file, partial(file), StandardCopyOption.REPLACE_EXISTING);
+    }
+
     /** Flushes a file's content to disk. */
     public static void flush(Path file) throws IOException {
         // Windows flushes only files that are open for writing.

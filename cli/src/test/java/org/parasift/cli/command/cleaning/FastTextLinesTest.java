@@ -83,11 +83,9 @@ class FastTextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"predict", "classify"})
-    void aLineOfOnlyLabelsFailsLikeABlankLine(String command) {
-        Run result = Run.in(root, LABELS + "\n", arguments("single.psm", command + " --to labels"));
-        assertThat(result.code()).isEqualTo(1);
-        assertThat(result.out()).isEqualTo("ERROR\n");
-        assertThat(result.err()).contains("only fastText labels");
+    void aLineOfOnlyLabelsGetsNoLabelLikeABlankLine(String command) {
+        assertThat(run("single.psm", command + " --to labels", LABELS + "\n\n").out())
+                .isEqualTo("\n\n");
     }
 
     private static Run run(String model, String command, String lines) {

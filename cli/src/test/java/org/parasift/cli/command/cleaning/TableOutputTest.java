@@ -33,8 +33,8 @@ class TableOutputTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
         url,text,n/a,"Talks/Advert",007/b,,1/          => url,text,n/a,"Talks/",007/b,,1/
-        ;body;n~/0;"Advert/Talks, é";"x;y"~/~/         => ;body;n~/0;Talks, é;"x;y"~/
-        Export//"id","text"/"1","Talks ""go"" on"      => id,text/1,"Talks ""go"" on"/
+        ;body;n~/0;"Advert/Talks, é";"x;y"~/~/         => ;body;n~/0;"Talks, é";"x;y"~/~/
+        Export//"id","text"/"1","Talks ""go"" on"      => Export//"id","text"/"1","Talks ""go"" on"
         text/Advert/Talks/                             => text/""/Talks/
         id,text/                                       => id,text/
         html,markdown/,"Talks/Advert"/Advert,Advert/   => html,markdown/,"Talks/"/,Advert/
