@@ -163,6 +163,7 @@ public final class ClassifyCommand extends ArticleCommand {
         if (!(document instanceof InputDocument.Text text)) {
             return PredictionRecords.ERROR + "\n";
         }
+        LineRun.requireText(text);
         Article article = LabelledLines.withoutLabels(text).article();
         if (article.paragraphs().isEmpty()) {
             return "\n";
@@ -188,6 +189,9 @@ public final class ClassifyCommand extends ArticleCommand {
     private String record(TitledPredictions records, InputDocument document) {
         if (!(document instanceof InputDocument.Text read)) {
             return records.of((InputDocument.Failed) document, unit());
+        }
+        if (to == PredictionFormat.LABELS) {
+            LineRun.requireText(read);
         }
         InputDocument.Text text = LabelledLines.withoutLabels(read);
         CleanedArticle result = text.clean(cleaner);

@@ -252,6 +252,9 @@ public final class PredictCommand extends BaseCommand {
 
     /** Predicts on a worker thread. */
     private Supplier<String> record(InputDocument document, TextPredictor predictor, PredictedRows rows) {
+        if (to == PredictedRows.Form.LABELS && document instanceof InputDocument.Text text) {
+            LineRun.requireText(text);
+        }
         return switch (ownRow(document)) {
             case InputDocument.Failed failure -> rows.prepare(failure);
             case InputDocument.Text row -> rows.prepare(row, result((InputDocument.Text) document, predictor));

@@ -15,7 +15,10 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.predictions.PredictionRecords;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
@@ -23,12 +26,15 @@ import org.parasift.io.internal.read.LineCursor;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.train.corpus.InputException;
 
 /**
- * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A blank
- * line gives an empty one, and one that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
+ * Writes a label for each line of input. For speed, it processes batches of 256 kB without creating a record per text. A line
+ * that is blank or cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
  */
 public final class LineRun {
+    private static final String BLANK_LINE = "a blank line (expected a text)";
+
     private final Console console;
     private final InputOptions input;
     private final UnaryOperator<String> labelLine;
@@ -179,11 +185,25 @@ public final class LineRun {
         return done;
     }
 
+    /** Fails a blank line as this class does, for a command that writes labels for lines record by record. */
+    public static void requireText(InputDocument.Text line) {
+        if (line.origin().format() == Format.LINES
+                && line.article().paragraphs().isEmpty()) {
+            String number = line.id().substring(line.id().lastIndexOf(':') + 1);
+            throw new InputException(
+                    InputFiles.shown(line.origin().file()), Long.parseLong(number), "a blank line", "a text");
+        }
+    }
+
     private void label(LineCursor cursor, Labelled done) {
         done.records++;
         try {
             String text = LabelledLines.text(cursor.text());
-            done.lines.append(text.isEmpty() ? "\n" : labelLine.apply(text));
+            if (text.isEmpty()) {
+                fail(done, cursor.place() + ": " + BLANK_LINE);
+            } else {
+                done.lines.append(labelLine.apply(text));
+            }
         } catch (InvalidInputException e) {
             fail(done, String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError e) {

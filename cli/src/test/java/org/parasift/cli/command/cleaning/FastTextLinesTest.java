@@ -83,9 +83,11 @@ class FastTextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"predict", "classify"})
-    void aLineOfOnlyLabelsGetsNoLabelLikeABlankLine(String command) {
-        assertThat(run("single.psm", command + " --to labels", LABELS + "\n\n").out())
-                .isEqualTo("\n\n");
+    void aLineOfOnlyLabelsFailsLikeABlankLine(String command) {
+        Run result = Run.in(root, LABELS + "\n", arguments("single.psm", command + " --to labels"));
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).isEqualTo("ERROR\n");
+        assertThat(result.err()).contains("a blank line");
     }
 
     private static Run run(String model, String command, String lines) {

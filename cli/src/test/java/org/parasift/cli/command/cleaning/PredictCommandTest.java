@@ -163,7 +163,7 @@ class PredictCommandTest {
     void aBlankLineKeepsItsPlace() {
         assertThat(predict("a goal\n\na treaty\n", "--from", "lines", "--to", "labels")
                         .out())
-                .isEqualTo("sport\n\nworld\n");
+                .isEqualTo("sport\nERROR\nworld\n");
     }
 
     @Test
@@ -172,8 +172,8 @@ class PredictCommandTest {
                 folder.resolve("texts.txt"), "a goal\r\n__label__sport a treaty\n\n<b>a goal</b>\n".repeat(3));
         for (Path input : List.of(file, folder)) {
             Run run = Run.in(root, "", "predict", input, "-m", model, "--from", "lines", "--to", "labels");
-            assertThat(run.out()).isEqualTo("sport\nworld\n\nsport\n".repeat(3));
-            assertThat(run.code()).isZero();
+            assertThat(run.out()).isEqualTo("sport\nworld\nERROR\nsport\n".repeat(3));
+            assertThat(run.code()).isEqualTo(1);
         }
     }
 

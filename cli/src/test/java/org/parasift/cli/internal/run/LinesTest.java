@@ -68,20 +68,23 @@ class LinesTest {
         assertThat(run.code()).isEqualTo(1);
         List<String> out = run.out().lines().toList();
         assertThat(out).hasSize(13);
-        assertThat(out.subList(1, 7)).containsExactly("", "", "ERROR", "ERROR", out.get(0), "ERROR");
+        assertThat(out.subList(1, 7)).containsExactly("ERROR", "ERROR", "ERROR", "ERROR", out.get(0), "ERROR");
         assertThat(out.subList(7, 13)).isEqualTo(out.subList(0, 6));
-        assertThat(run.err().lines().limit(3))
+        assertThat(run.err().lines().limit(5))
                 .satisfiesExactly(
+                        line -> assertThat(line).contains("odd.txt:2: a blank line"),
+                        line -> assertThat(line).contains("odd.txt:3: a blank line"),
                         line -> assertThat(line).contains("odd.txt:4").contains("byte 0xFF"),
                         line -> assertThat(line).contains("odd.txt:5").contains("NUL"),
                         line -> assertThat(line).contains("none.txt: no such file"));
         Run lenient = labels(file, "--lenient");
         assertThat(lenient.code()).isZero();
         assertThat(lenient.err()).contains("2 malformed sequences replaced");
-        assertThat(lenient.out().lines().filter("ERROR"::equals)).isEmpty();
+        assertThat(lenient.out().lines().filter("ERROR"::equals)).hasSize(2);
         Run jsonl = Run.linear(root, "", "classify", file, "--from", "lines", "--to", "jsonl");
         assertThat(jsonl.out().lines()).hasSize(6);
-        assertThat(jsonl.err()).isEqualTo(labels(file).err());
+        assertThat(labels(file).err().lines())
+                .containsAll(jsonl.err().lines().limit(2).toList());
         assertThat(jsonl.err()).endsWith("done      6 records read, 2 failed (1 × NUL, 1 × byte 0xFF)\n");
     }
 
