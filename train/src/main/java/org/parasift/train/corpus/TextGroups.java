@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.io.internal.record.ArticleNames;
+import org.parasift.io.internal.record.NameValues;
 
 /** Decides whether standalone texts that share a name, such as that of their article or product, can share a fold. */
 final class TextGroups {
@@ -21,7 +21,7 @@ final class TextGroups {
      */
     static Optional<List<String>> assign(List<String> labels, List<String> names, boolean multiLabel) {
         List<String> groups = names.stream()
-                .map(name -> ArticleNames.isMissing(name) ? "" : name)
+                .map(name -> NameValues.isMissing(name) ? "" : name)
                 .toList();
         List<String> taught = multiLabel ? Collections.nCopies(labels.size(), "") : labels;
         Map<String, String> firstGroup = new HashMap<>();

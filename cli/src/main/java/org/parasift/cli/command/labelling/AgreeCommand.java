@@ -23,6 +23,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -148,7 +149,7 @@ public final class AgreeCommand extends BaseCommand {
             while (documents.hasNext()) {
                 if (documents.next() instanceof InputDocument.Text text) {
                     text.origin().records().stream()
-                            .flatMap(record -> record.asRow().written().stream())
+                            .flatMap(record -> DataRecord.asRow(record).written().stream())
                             .filter(FormulaEscape::isFormula)
                             .forEach(cells::add);
                 }

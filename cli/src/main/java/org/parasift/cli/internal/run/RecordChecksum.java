@@ -8,6 +8,7 @@ import java.util.zip.CRC32C;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.SourceRecord;
 
@@ -37,7 +38,7 @@ public final class RecordChecksum {
                 add(json.excerpt().before() + json.excerpt().tail());
                 add(json.line());
             } else {
-                record.asRow().cells().forEach(this::add);
+                DataRecord.asRow(record).cells().forEach(this::add);
             }
         }
         if (origin.markup().isPresent()) {

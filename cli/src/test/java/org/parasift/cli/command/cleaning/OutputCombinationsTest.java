@@ -226,7 +226,9 @@ public class OutputCombinationsTest {
 
     private static List<Path> files(Path start) throws IOException {
         try (Stream<Path> files = Files.walk(start)) {
-            return files.filter(file -> Files.isRegularFile(file) && !file.endsWith(".parasift.settings"))
+            return files.filter(file -> Files.isRegularFile(file)
+                            && !file.endsWith(".parasift.settings")
+                            && !file.endsWith(".parasift.results"))
                     .toList();
         }
     }

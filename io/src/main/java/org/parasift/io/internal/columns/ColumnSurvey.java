@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.record.DataReader;
@@ -82,9 +81,9 @@ final class ColumnSurvey {
         List<List<String>> current = new ArrayList<>();
         String sheet = "";
         long chars = 0;
-        for (DataRecord record = next(reader);
+        for (DataRecord record = TableSource.next(reader);
                 record != null && longest.size() < SAMPLE_ROWS && chars < 2 * TableSource.HEAD;
-                record = next(reader)) {
+                record = TableSource.next(reader)) {
             if (!sheet.equals(reader.place(0))) {
                 sheet = reader.place(0);
                 current = new ArrayList<>();
@@ -100,13 +99,13 @@ final class ColumnSurvey {
     private ColumnSurvey addRecords(DataReader reader, Predicate<ColumnSurvey> isEnough) throws IOException {
         layout = reader.header();
         long count = 0;
-        DataRecord record = next(reader);
+        DataRecord record = TableSource.next(reader);
         while (record != null) {
             // The reader unwraps only records with a text that it knows, so the only object of a file may be a wrapper.
             boolean mayWrap = count++ == 0
                     && record.json().isPresent()
                     && record.value(Field.TEXT).isEmpty();
-            DataRecord second = mayWrap ? next(reader) : null;
+            DataRecord second = mayWrap ? TableSource.next(reader) : null;
             boolean isWellFormed = record.wrong().isEmpty() && layout.isPresent();
             switch (record.source().orElse(null)) {
                 case JsonObject object
@@ -119,18 +118,9 @@ final class ColumnSurvey {
                 case null, default -> {} // the run reports a record that cannot be read
             }
             boolean isDone = rows > 0 ? isEnough.test(this) : count >= SAMPLE_ROWS;
-            record = isDone ? null : mayWrap ? second : next(reader);
+            record = isDone ? null : mayWrap ? second : TableSource.next(reader);
         }
         return this;
-    }
-
-    /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
-    static @Nullable DataRecord next(DataReader reader) throws IOException {
-        try {
-            return reader.next();
-        } catch (MalformedDataException e) {
-            return null;
-        }
     }
 
     /** A column whose name is blank or repeated is selected by its position. */

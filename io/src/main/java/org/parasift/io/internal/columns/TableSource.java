@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.document.ReadSettings;
@@ -81,7 +82,7 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
         ColumnProfile texts = new ColumnProfile("");
         Reading<Boolean> sample = reader -> {
             for (int i = 0; i < FIRST_RECORDS; i++) {
-                DataRecord record = ColumnSurvey.next(reader);
+                DataRecord record = next(reader);
                 if (record == null) {
                     break;
                 }
@@ -140,6 +141,15 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
             return Optional.of(reading.from(reader));
         } catch (MalformedDataException | IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
+    static @Nullable DataRecord next(DataReader reader) throws IOException {
+        try {
+            return reader.next();
+        } catch (MalformedDataException e) {
+            return null;
         }
     }
 }

@@ -13,6 +13,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.article.ExportedPage;
 import org.parasift.io.internal.press.article.OmittedLines;
 import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.io.internal.record.TableRow;
@@ -155,12 +156,13 @@ public record Origin(
         return isPlain
                 ? this
                 : withExported(ExportedPage.of(
-                        id, text, records.getFirst().asRow(), article.subheadings(), article.omitted()));
+                        id, text, DataRecord.asRow(records.getFirst()), article.subheadings(), article.omitted()));
     }
 
     /** Attaches a page with only the paragraphs and the header of an exported article. */
     Origin withExportedPage(String id, String text) {
-        return withExported(ExportedPage.of(id, text, records.getFirst().asRow(), Set.of(), OmittedLines.NONE));
+        return withExported(
+                ExportedPage.of(id, text, DataRecord.asRow(records.getFirst()), Set.of(), OmittedLines.NONE));
     }
 
     private Origin withExported(WebPage exported) {

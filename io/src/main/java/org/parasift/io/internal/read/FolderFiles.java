@@ -1,5 +1,7 @@
 package org.parasift.io.internal.read;
 
+import static org.parasift.io.internal.read.JobLeftovers.name;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -251,10 +253,6 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         if (!name(entry).startsWith(".parasift.") && !isRemovalLog(name(entry))) {
             ignored.add(entry);
         }
-    }
-
-    static String name(Path entry) {
-        return String.valueOf(entry.getFileName());
     }
 
     private boolean isWanted(Path file) {

@@ -1,7 +1,5 @@
 package org.parasift.io.internal.read;
 
-import static org.parasift.io.internal.read.FolderFiles.name;
-
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -67,5 +65,9 @@ final class JobLeftovers {
 
     private static boolean isPartition(Path path) {
         return name(path).contains("=");
+    }
+
+    static String name(Path entry) {
+        return String.valueOf(entry.getFileName());
     }
 }

@@ -4,10 +4,8 @@ import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.parasift.io.internal.field.Field;
@@ -17,9 +15,6 @@ import org.parasift.io.internal.field.Field;
  * the file is named after its first row, as in {@code 7#row41}. Not thread-safe.
  */
 public final class ArticleNames {
-    /** A blank, and what R, pandas, databases and spreadsheets write for a missing value. */
-    private static final Set<String> MISSING =
-            Set.of("", "na", "<na>", "n/a", "#n/a", "nan", "null", "none", "\\n", "-");
 
     private static final Pattern SUFFIX = Pattern.compile("#row[0-9]+$");
 
@@ -51,9 +46,9 @@ public final class ArticleNames {
         int number = isNumbered ? ArticleRows.number(row.text(Field.PARAGRAPH)) : -1;
         boolean follows = isNumbered && number == lastNumber + 1;
         // Sheets typed by hand name an article in its first row only.
-        String name = own.isBlank() || ((follows || !isNumbered) && isMissing(own)) ? lastName : own;
+        String name = own.isBlank() || ((follows || !isNumbered) && NameValues.isMissing(own)) ? lastName : own;
         boolean isAdjacent = name.equals(lastName);
-        Key latest = new Key(hash(name), PageIdentity.NONE);
+        Key latest = new Key(NameValues.hash(name), PageIdentity.NONE);
         Article article = articles.getOrDefault(latest, new Article("", page));
         Optional<String> conflict = article.page.conflictWith(page);
         Key earlier = new Key(latest.name, page);
@@ -88,20 +83,5 @@ public final class ArticleNames {
     /** Returns the name that an article has in its file. */
     public static String original(String name) {
         return SUFFIX.matcher(name).replaceFirst("");
-    }
-
-    /** Returns whether a value is blank, or stands for a missing one. */
-    public static boolean isMissing(String value) {
-        String plain = value.strip();
-        return plain.length() <= "null".length() && MISSING.contains(plain.toLowerCase(Locale.ROOT));
-    }
-
-    /** Returns a 64-bit FNV-1a hash, because the 32 bits of a string collide in a large table. */
-    static long hash(String value) {
-        long hash = 0xCBF29CE484222325L;
-        for (int i = 0; i < value.length(); i++) {
-            hash = (hash ^ value.charAt(i)) * 0x100000001B3L;
-        }
-        return hash;
     }
 }

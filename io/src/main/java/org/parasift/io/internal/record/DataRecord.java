@@ -37,7 +37,12 @@ public record DataRecord(
 
     /** Returns all fields as the cells of a row. */
     public Optional<TableRow> row() {
-        return source.map(SourceRecord::asRow);
+        return source.map(DataRecord::asRow);
+    }
+
+    /** Returns all fields of any record as the cells of a row. */
+    public static TableRow asRow(SourceRecord source) {
+        return source instanceof JsonRecord json ? json.asRow() : (TableRow) source;
     }
 
     /** Returns the object, if the record is JSON. */

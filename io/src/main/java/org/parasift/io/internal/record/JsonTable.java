@@ -14,6 +14,7 @@ import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.JsonRows;
 import org.parasift.io.internal.json.JsonSpan;
+import org.parasift.io.internal.json.JsonStrings;
 
 /**
  * A JSON object that holds a table, as pandas writes one. Its rows are read as objects, and their edits are written back.
@@ -91,7 +92,7 @@ public final class JsonTable {
                 List<String> list = lists.get(isSplit ? row : column);
                 int index = isSplit ? column : row;
                 object.add(
-                        JsonObject.quote(names.get(column)) + ": " + (index < list.size() ? list.get(index) : "null"));
+                        JsonStrings.quote(names.get(column)) + ": " + (index < list.size() ? list.get(index) : "null"));
             }
             rows.add(object.toString());
         }
@@ -125,7 +126,7 @@ public final class JsonTable {
         List<String> columns = isSplit
                 ? List.of()
                 : more.stream()
-                        .map(name -> JsonObject.quote(name) + ": "
+                        .map(name -> JsonStrings.quote(name) + ": "
                                 + column(members.getFirst().valueIn(source), name, cells, stays))
                         .toList();
         return rewrite(source, _ -> true, member, columns);
@@ -153,7 +154,7 @@ public final class JsonTable {
                         value,
                         _ -> true,
                         old::get,
-                        more.stream().map(JsonObject::quote).toList());
+                        more.stream().map(JsonStrings::quote).toList());
             case INDEX -> old.size() == rows.size() ? rewrite(value, stays, old::get, List.of()) : value;
             case DATA -> rewrite(value, stays, row -> splitRow(old.get(row), cells.get(row), more), List.of());
             default -> value;

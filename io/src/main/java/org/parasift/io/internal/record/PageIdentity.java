@@ -72,10 +72,10 @@ record PageIdentity(Map<String, Long> hashes) {
     }
 
     private void add(String column, String value) {
-        if (!ArticleNames.isMissing(value)) {
+        if (!NameValues.isMissing(value)) {
             boolean hasFragment = value.indexOf('#') >= 0 && URLS.contains(FieldNames.plain(column));
             String page = hasFragment ? FRAGMENT.matcher(value).replaceFirst("") : value;
-            hashes.putIfAbsent(column, ArticleNames.hash(page.strip()));
+            hashes.putIfAbsent(column, NameValues.hash(page.strip()));
         }
     }
 

@@ -60,7 +60,7 @@ final class SharedNames {
     }
 
     void add(String value, PageIdentity page, DataRecord record) {
-        boolean isMissing = ArticleNames.isMissing(value);
+        boolean isMissing = NameValues.isMissing(value);
         unnamed += isMissing ? 1 : 0;
         // An id may be given in the first row of each article only, but then the file starts with one.
         if (isMissing && (!isArticleId || rows == 0 || beginsUnnamed)) {

@@ -115,11 +115,6 @@ public record TableRow(
     }
 
     @Override
-    public TableRow asRow() {
-        return this;
-    }
-
-    @Override
     public String text() {
         return header.text() < 0 ? "" : cell(header.text());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import javax.xml.stream.XMLStreamException;
 import org.parasift.io.internal.binary.OfficePart;
 import org.parasift.io.internal.word.RunProperties.Property;
@@ -16,7 +17,10 @@ final class WordBody {
 
     private final OfficePart part;
     private final WordStyles styles;
-    private final WordNotes notes;
+
+    /** Returns the paragraphs of the note for the element name and id of a reference. */
+    private final BiFunction<String, String, Optional<List<String>>> notes;
+
     private final WordText text;
 
     /** The paragraphs around the current one, innermost first. A text box has paragraphs inside a paragraph. */
@@ -47,7 +51,11 @@ final class WordBody {
         }
     }
 
-    WordBody(OfficePart part, WordStyles styles, WordNotes notes, WordText text) {
+    WordBody(
+            OfficePart part,
+            WordStyles styles,
+            BiFunction<String, String, Optional<List<String>>> notes,
+            WordText text) {
         this.part = part;
         this.styles = styles;
         this.notes = notes;
@@ -159,7 +167,7 @@ final class WordBody {
                 text.appendSymbol(code, part.attribute("font"), paragraph.format());
             }
             case "footnoteReference", "endnoteReference" ->
-                notes.take(name, part.attribute("id")).ifPresentOrElse(text::addNote, text::skipMissingNote);
+                notes.apply(name, part.attribute("id")).ifPresentOrElse(text::addNote, text::skipMissingNote);
             case "fldSimple" -> addInstruction(part.attribute("instr"));
             case "instrText" -> addInstruction(part.literalText());
             case "fldChar" -> {

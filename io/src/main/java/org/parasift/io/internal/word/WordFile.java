@@ -67,7 +67,7 @@ public final class WordFile {
         WordStyles styles = WordStyles.read(zip, main);
         WordNotes notes = WordNotes.read(zip, main, styles, text);
         try (OfficePart part = zip.open(main)) {
-            new WordBody(part, styles, notes, text).read("");
+            new WordBody(part, styles, notes::take, text).read("");
             part.finish();
             return text.finish();
         }

@@ -36,7 +36,7 @@ final class WordNotes {
             String reference = kind + "Reference" + part.attribute("id");
             text.reserve(WordText.OVERHEAD_BYTES + reference.length());
             WordText note = text.beginNote();
-            new WordBody(part, styles, this, note).read(kind);
+            new WordBody(part, styles, this::take, note).read(kind);
             notes.put(reference, text.endNote(note));
         }
     }

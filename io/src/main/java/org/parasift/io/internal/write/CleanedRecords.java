@@ -52,8 +52,15 @@ public final class CleanedRecords {
     public CleanedRecords(Options options, boolean marksDuplicates) {
         this.options = options;
         this.columns = ResultColumn.select(options.results, marksDuplicates);
-        this.writer = RecordWriter.of(
-                options.target, columns.stream().map(ResultColumn::header).toList(), options.csvSafe);
+        this.writer = switch (options.target.format()) {
+            case TEXT -> null;
+            case JSON, JSONL -> new JsonOutput(options.target);
+            case CSV, TSV ->
+                new TableOutput(
+                        options.target,
+                        columns.stream().map(ResultColumn::header).toList(),
+                        options.csvSafe);
+        };
     }
 
     /** Returns whether an article is left out of the output. */
@@ -150,7 +157,8 @@ public final class CleanedRecords {
         }
         boolean isFirst = headerLine().isEmpty();
         List<String> cells = columns.stream().map(ResultColumn::errorCell).toList();
-        String written = writer.prepare(failure, Edit.of(failure, cells)).get();
+        String written =
+                writer.prepare(failure, JsonRecords.failure(failure, cells)).get();
         if (!options.logged) {
             return new Entry(written, "");
         }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 
 /**
@@ -22,11 +21,6 @@ record Edit(Optional<Cleaned> cleaned, String results, List<String> cells, boole
     /** Creates an edit that leaves the text as it is. */
     static Edit adding(String results, List<String> cells) {
         return new Edit(Optional.empty(), results, cells, false);
-    }
-
-    /** Creates the edit of a record that could not be processed. */
-    static Edit of(InputDocument.Failed failure, List<String> cells) {
-        return adding(JsonRecords.error(failure.id(), failure.reason()).toString(), cells);
     }
 
     /** Returns the new text of one of an article's records, or null if it is unchanged. */

@@ -13,6 +13,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.io.internal.record.TableRow;
@@ -72,7 +73,8 @@ public final class JsonRecords {
                 origin.json().isPresent() ? origin.records() : RegularTable.rows(document);
         return records.stream()
                 .map(record ->
-                        (record instanceof JsonObject json ? json.withKey(json.line()) : of(record.asRow())) + "\n")
+                        (record instanceof JsonObject json ? json.withKey(json.line()) : of(DataRecord.asRow(record)))
+                                + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -137,11 +139,14 @@ public final class JsonRecords {
     }
 
     private static String withTexts(List<SourceRecord> rows) {
-        return rows.stream().map(row -> of(row.asRow())).toList().toString();
+        return rows.stream().map(row -> of(DataRecord.asRow(row))).toList().toString();
     }
 
     private static String withoutTexts(List<SourceRecord> rows) {
-        return rows.stream().map(row -> withoutText(row.asRow())).toList().toString();
+        return rows.stream()
+                .map(row -> withoutText(DataRecord.asRow(row)))
+                .toList()
+                .toString();
     }
 
     private static String withoutText(TableRow row) {
@@ -166,7 +171,12 @@ public final class JsonRecords {
         return new JsonWriter().put("id", id).putJson(OURS, results).toString();
     }
 
-    static JsonWriter error(String id, String reason) {
+    /** Creates the edit of a record that could not be processed. */
+    static Edit failure(InputDocument.Failed failure, List<String> cells) {
+        return Edit.adding(error(failure.id(), failure.reason()).toString(), cells);
+    }
+
+    private static JsonWriter error(String id, String reason) {
         return new JsonWriter().put("id", id).put("status", "error").put("reason", reason);
     }
 }

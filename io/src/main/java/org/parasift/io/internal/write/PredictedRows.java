@@ -83,7 +83,11 @@ public final class PredictedRows {
         if (options.allProbabilities()) {
             options.labels().forEach(label -> columns.add(PROBABILITY + "_" + label));
         }
-        this.writer = RecordWriter.of(target, columns, options.csvSafe());
+        this.writer = switch (target.format()) {
+            case TEXT -> null;
+            case JSON, JSONL -> new JsonOutput(target);
+            case CSV, TSV -> new TableOutput(target, columns, options.csvSafe());
+        };
     }
 
     /** Returns whether the output is a table, whose columns should be announced with {@link #expect}. */
@@ -115,7 +119,7 @@ public final class PredictedRows {
     public Supplier<String> prepare(InputDocument.Failed failure) {
         List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
         cells.set(0, ERROR);
-        return writer == null ? () -> ERROR + "\n" : writer.prepare(failure, Edit.of(failure, cells));
+        return writer == null ? () -> ERROR + "\n" : writer.prepare(failure, JsonRecords.failure(failure, cells));
     }
 
     /** Skips a record that an interrupted run wrote. It is predicted again only if later output depends on the result. */

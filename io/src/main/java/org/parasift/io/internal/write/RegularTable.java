@@ -22,9 +22,9 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.RowExcerpt;
-import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -87,7 +87,7 @@ final class RegularTable {
                 && origin.paragraphs().isEmpty();
         return isPlaceholder
                 ? List.of()
-                : origin.records().stream().map(SourceRecord::asRow).toList();
+                : origin.records().stream().map(DataRecord::asRow).toList();
     }
 
     /** Reserves columns for the fields of a record that will be written later. */
