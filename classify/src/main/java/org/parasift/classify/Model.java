@@ -72,7 +72,8 @@ public abstract class Model {
     /**
      * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
      * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
-     * least the {@linkplain #labelThresholds label's own}.
+     * least the {@linkplain #labelThresholds label's own}. A single label's threshold from {@link #withThreshold} becomes the
+     * drop threshold.
      *
      * <p>A model trained from scratch on single texts can clean only after this call or {@code Training.dropLabels}.
      *
@@ -83,9 +84,34 @@ public abstract class Model {
      */
     public abstract Model withDropLabels(Collection<String> labels);
 
+    /** {@return the thresholds that were set with {@link #withThreshold}, by label} */
+    public abstract SortedMap<String, Double> thresholds();
+
     /**
-     * Returns the thresholds that select {@link Verdict#label()}: the label whose probability, divided by its threshold, is
-     * highest. They change neither probabilities nor decisions. A news model applies them only to single texts, and only
+     * Sets the probability from which a label is predicted. Below it, another label is predicted, even if this one is the
+     * most probable. The probabilities do not change.
+     *
+     * <p>With two labels, the other one is predicted in all other cases, so this call replaces any threshold of it. With
+     * more labels, each can have a threshold. If several labels reach theirs, the most probable of them is predicted. If
+     * none does, the {@link #labelThresholds} select among the labels without a threshold. If every label has one, the
+     * label whose probability is highest in proportion to its threshold is predicted.
+     *
+     * <p>If the model has one {@linkplain #dropLabels label to drop}, and this call determines when that label is
+     * predicted, it also moves the {@linkplain #withDropThreshold drop threshold} to match. To keep the two apart, set the
+     * drop threshold afterwards.
+     *
+     * @param label one of the model's labels
+     * @param probability the probability at or above which the label is predicted
+     * @return a copy
+     * @throws IllegalArgumentException if the model has no such label, or the probability is not between 0 and 1
+     */
+    public abstract Model withThreshold(String label, double probability);
+
+    /**
+     * Returns the relative thresholds that training selected. Unless {@link #thresholds} decide, {@link Verdict#label()} is
+     * the label whose probability, divided by its relative threshold, is highest.
+     *
+     * <p>They change neither probabilities nor decisions. A news model applies them only to single texts, and only
      * if it was fine-tuned on such texts.
      *
      * @return one threshold per label, or none if the model predicts the most probable label
@@ -94,6 +120,7 @@ public abstract class Model {
 
     /**
      * Replaces the {@linkplain #labelThresholds label thresholds}. A label with a lower threshold is predicted more often.
+     * This discards the thresholds that were set with {@link #withThreshold}.
      *
      * @param thresholds one threshold per label, between 0 and 1; or none, to predict the most probable label
      * @return a copy

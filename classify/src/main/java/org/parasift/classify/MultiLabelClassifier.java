@@ -3,10 +3,10 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import org.parasift.classify.internal.classifier.TextLists;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.classify.internal.text.LabelList;
 import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.text.Article;
 
@@ -24,6 +24,16 @@ public final class MultiLabelClassifier {
 
     private MultiLabelClassifier(MultiLabelModelImpl model) {
         this.model = model;
+    }
+
+    /**
+     * Creates a classifier for a model.
+     *
+     * @param model the model
+     * @return the classifier
+     */
+    public static MultiLabelClassifier of(MultiLabelModel model) {
+        return new MultiLabelClassifier(MultiLabelModelImpl.of(model));
     }
 
     /**
@@ -127,11 +137,19 @@ public final class MultiLabelClassifier {
     }
 
     private List<Reason> reasons(String text, String label) {
-        int index = Collections.binarySearch(model.labels(), label);
-        if (index < 0) {
-            throw new IllegalArgumentException("the model has no label '" + label + "'");
-        }
-        return List.copyOf(model.reasons(text, index));
+        return List.copyOf(model.reasons(text, LabelList.indexOf(label, model.labels())));
+    }
+
+    /**
+     * Sets the probability from which a label is predicted; see {@link MultiLabelModel#withThreshold}.
+     *
+     * @param label one of the model's labels
+     * @param probability the probability at or above which the label is predicted
+     * @return a classifier with this threshold
+     * @throws IllegalArgumentException if the model has no such label, or the probability is not between 0 and 1
+     */
+    public MultiLabelClassifier withThreshold(String label, double probability) {
+        return new MultiLabelClassifier(model.withThreshold(label, probability));
     }
 
     /** {@return all labels of the model, sorted} */

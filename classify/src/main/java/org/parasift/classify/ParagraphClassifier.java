@@ -239,6 +239,18 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Sets the probability from which a label is predicted; see {@link Model#withThreshold}.
+     *
+     * @param label one of the model's labels
+     * @param probability the probability at or above which the label is predicted
+     * @return a classifier with this threshold
+     * @throws IllegalArgumentException if the model has no such label, or the probability is not between 0 and 1
+     */
+    public ParagraphClassifier withThreshold(String label, double probability) {
+        return new ParagraphClassifier(delegate.with(delegate.model().withThreshold(label, probability)));
+    }
+
+    /**
      * Moves the threshold at which a paragraph is dropped; see {@link Model#withDropThreshold}.
      *
      * @param probability the spam probability at or above which a paragraph is dropped

@@ -158,6 +158,7 @@ class ChangedModelsTest {
                                 random.doubles(model.labels().size(), 0.1, 0.9)
                                         .boxed()
                                         .toList())),
+                new Change("withThreshold", model -> model.withThreshold(model.labels().getFirst(), p)),
                 new Change("keepUnrelated", Model::keepUnrelated),
                 new Change("with", m -> ModelImpl.of(m).with(calibration)),
                 new Change(

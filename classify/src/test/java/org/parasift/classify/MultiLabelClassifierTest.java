@@ -91,6 +91,17 @@ class MultiLabelClassifierTest {
     }
 
     @Test
+    void aLabelsOwnThresholdIsStoredAndChangesNoOtherLabel() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        read(file(true)).model().withThreshold("crude", 0.95).withThreshold("ship", 0.1).write(bytes);
+        MultiLabelClassifier classifier = read(bytes.toByteArray());
+        assertThat(classifier.model().thresholds()).isEqualTo(Map.of("crude", 0.95, "ship", 0.1));
+        assertThat(classifier.predict("oil").labels()).containsExactly("ship");
+        assertThat(classifier.predict("oil oil wheat").labels()).containsExactly("crude", "grain", "ship");
+        assertThat(classifier.withThreshold("ship", 0.5).predict("oil").labels()).isEmpty();
+    }
+
+    @Test
     void aListGetsThePredictionsOfItsTextsInOrder() throws IOException {
         MultiLabelClassifier classifier = read(file(false));
         List<String> texts = List.of("oil tanker", "", "wheat");

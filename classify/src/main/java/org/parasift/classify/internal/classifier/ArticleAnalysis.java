@@ -10,7 +10,7 @@ import java.util.Set;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.pipeline.score.TemplateScorer;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
@@ -52,7 +52,7 @@ public record ArticleAnalysis(
         }
 
         /** Copies the results out of their units. */
-        static Results of(List<ScoredSegment> segments, LabelNames names) {
+        static Results of(List<ScoredSegment> segments, ModelImpl model) {
             List<Verdict> verdicts = new ArrayList<>(segments.size());
             List<DecisionCause> causes = new ArrayList<>(segments.size());
             Map<Integer, Template> templates = new HashMap<>();
@@ -60,7 +60,7 @@ public record ArticleAnalysis(
                 if (segment.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
-                verdicts.add(UnitResults.verdict(segment.unit(), segment.range(), names));
+                verdicts.add(UnitResults.verdict(segment.unit(), segment.range(), model));
                 causes.add(segment.unit().cause);
             }
             return new Results(verdicts, causes, templates);

@@ -122,7 +122,7 @@ public final class ArticleScoring {
             UnitTable table = newTable(analyzer);
             List<Verdict> verdicts = new ArrayList<>(paragraphs.size());
             for (Paragraph paragraph : paragraphs) {
-                verdicts.add(UnitResults.verdict(table.ofLine(paragraph.index()), paragraph, model.labelNames()));
+                verdicts.add(UnitResults.verdict(table.ofLine(paragraph.index()), paragraph, model));
             }
             return verdicts;
         });
@@ -150,13 +150,13 @@ public final class ArticleScoring {
     }
 
     private Explanation explanation(UnitTable table, Paragraph paragraph) {
-        return UnitResults.explanation(table.ofLine(paragraph.index()), paragraph, model.labelNames());
+        return UnitResults.explanation(table.ofLine(paragraph.index()), paragraph, model);
     }
 
     /** Returns the predictions for the segments; see {@link org.parasift.classify.CleanedArticle#segments()}. */
     public List<Verdict> segments() {
         List<Verdict> ofBody = analyzers.use(analyzer -> scoredSegments(analyzer).stream()
-                .map(segment -> UnitResults.verdict(segment.unit(), segment.range(), model.labelNames()))
+                .map(segment -> UnitResults.verdict(segment.unit(), segment.range(), model))
                 .toList());
         return export.map(text -> text.verdicts(ofBody, model, true)).orElse(ofBody);
     }
@@ -164,7 +164,7 @@ public final class ArticleScoring {
     /** Explains {@link #segments}. */
     public List<Explanation> segmentExplanations() {
         List<Explanation> ofBody = analyzers.use(analyzer -> scoredSegments(analyzer).stream()
-                .map(segment -> UnitResults.explanation(segment.unit(), segment.range(), model.labelNames()))
+                .map(segment -> UnitResults.explanation(segment.unit(), segment.range(), model))
                 .toList());
         return export.map(text -> text.explanations(ofBody, model, true)).orElse(ofBody);
     }
@@ -210,12 +210,12 @@ public final class ArticleScoring {
     public ArticleAnalysis analysis(boolean wholeLines) {
         return analyzers.use(analyzer -> {
             UnitTable table = newTable(analyzer);
-            Results paragraphs = Results.of(ScoredSegment.wholeLines(body(), table), model.labelNames());
+            Results paragraphs = Results.of(ScoredSegment.wholeLines(body(), table), model);
             Results segments = paragraphs;
             Set<Integer> continuations = Set.of();
             if (!wholeLines && model.segmentModel().isPresent()) {
                 List<ScoredSegment> found = analyzer.segments(table);
-                segments = Results.of(found, model.labelNames());
+                segments = Results.of(found, model);
                 continuations = ArticleAnalysis.continuations(found);
             }
             Optional<Topic> topic =

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.classifier;
 
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -19,6 +20,7 @@ public final class Session {
     private final UnitTable table;
     private final double[] probabilities;
     private final LabelNames names;
+    private final LabelThresholds thresholds;
 
     public Session(Model model) {
         ModelImpl own = ModelImpl.of(model);
@@ -26,6 +28,7 @@ public final class Session {
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
         this.names = own.labelNames();
+        this.thresholds = own.labelRules().thresholds();
     }
 
     /**
@@ -73,7 +76,7 @@ public final class Session {
     public int classify(int paragraph) {
         UnitPrediction prediction = table.ofLine(paragraph).prediction;
         System.arraycopy(prediction.probabilities(), 0, probabilities, 0, probabilities.length);
-        return names.index(prediction.label());
+        return names.index(prediction.label(thresholds));
     }
 
     /**

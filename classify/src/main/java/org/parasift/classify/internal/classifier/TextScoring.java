@@ -30,7 +30,7 @@ public final class TextScoring {
     public Verdict classify(String text) {
         return isBlank(text)
                 ? ofBlank(text)
-                : analyzers.use(analyzer -> UnitResults.verdict(unit(analyzer, text), range(text), model.labelNames()));
+                : analyzers.use(analyzer -> UnitResults.verdict(unit(analyzer, text), range(text), model));
     }
 
     /** Explains the prediction of {@link #classify}. That for a blank text has no reasons. */
@@ -38,7 +38,7 @@ public final class TextScoring {
         return isBlank(text)
                 ? new Explanation(ofBlank(text), "", 0, 0, List.of())
                 : analyzers.use(
-                        analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model.labelNames()));
+                        analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model));
     }
 
     private static boolean isBlank(String text) {

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.classifier;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
@@ -13,21 +14,23 @@ final class UnitResults {
     private UnitResults() {}
 
     /** Copies the prediction of a unit, for a paragraph or segment in it. */
-    static Verdict verdict(Unit unit, Paragraph range, LabelNames names) {
+    static Verdict verdict(Unit unit, Paragraph range, ModelImpl model) {
         UnitPrediction prediction = unit.prediction;
+        LabelNames names = model.labelNames();
+        int label = prediction.label(model.labelRules().thresholds());
         return new Verdict(
                 range,
-                names.named(prediction.labels().get(prediction.label())),
-                prediction.probabilities()[prediction.label()],
+                names.named(prediction.labels().get(label)),
+                prediction.probabilities()[label],
                 unit.decision,
                 new Probabilities(names.named(prediction.labels()), names.reordered(prediction.probabilities())),
                 unit.basis);
     }
 
     /** Explains the prediction of a unit, for a paragraph or segment in it. */
-    static Explanation explanation(Unit unit, Paragraph range, LabelNames names) {
-        Explanation own = unit.prediction.explain(verdict(unit, range, names));
-        String label = names.named(own.label());
+    static Explanation explanation(Unit unit, Paragraph range, ModelImpl model) {
+        Explanation own = unit.prediction.explain(verdict(unit, range, model));
+        String label = model.labelNames().named(own.label());
         return label.equals(own.label())
                 ? own
                 : new Explanation(own.verdict(), label, own.output(), own.score(), own.reasons());

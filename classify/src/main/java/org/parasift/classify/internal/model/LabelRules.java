@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.math.weights.FixedThresholds;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 
 /**
@@ -23,8 +24,17 @@ public record LabelRules(LabelThresholds thresholds, List<String> furtherDropLab
         furtherDropLabels = List.copyOf(furtherDropLabels);
     }
 
-    LabelRules withThresholds(List<Double> other) {
-        return new LabelRules(new LabelThresholds(other), furtherDropLabels);
+    LabelRules withThresholds(LabelThresholds other) {
+        return new LabelRules(other, furtherDropLabels);
+    }
+
+    LabelRules withFixed(FixedThresholds fixed) {
+        return withThresholds(new LabelThresholds(thresholds.values(), fixed));
+    }
+
+    /** Returns whether there is anything to {@link #write}. Fixed thresholds have a section of their own. */
+    boolean needsSection() {
+        return !thresholds.values().isEmpty() || !furtherDropLabels.isEmpty();
     }
 
     LabelRules withFurtherDropLabels(List<String> other) {

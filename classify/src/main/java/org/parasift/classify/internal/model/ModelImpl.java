@@ -17,6 +17,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.parts.network.Network;
@@ -28,6 +29,7 @@ import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 
@@ -261,10 +263,33 @@ public final class ModelImpl extends Model {
             throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
         }
         String first = labelNames().standard(sorted.get(0));
-        double drop =
-                labelRules().thresholds().dropThreshold(engine.common().labels().indexOf(first));
-        return with(metadata.withPolicy(new DecisionPolicy(first, DecisionPolicy.STANDARD.review(), drop))
+        double drop = sorted.size() == 1 ? defaultDropThreshold(sorted.get(0)) : DecisionPolicy.STANDARD.drop();
+        double review = Math.min(DecisionPolicy.STANDARD.review(), drop);
+        return with(metadata.withPolicy(new DecisionPolicy(first, review, drop))
                 .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
+    }
+
+    private double defaultDropThreshold(String label) {
+        return labelRules().thresholds().dropThreshold(labelIndex(label), labels().size());
+    }
+
+    /** Returns a label's index in the engine, and throws {@link IllegalArgumentException} if there is no such label. */
+    private int labelIndex(String label) {
+        return labelNames().index(LabelList.indexOf(label, labels()));
+    }
+
+    @Override
+    public SortedMap<String, Double> thresholds() {
+        List<String> labels = labelNames().reordered(labels());
+        return labelRules().thresholds().fixed().byName(labels::get);
+    }
+
+    @Override
+    public ModelImpl withThreshold(String label, double probability) {
+        ModelImpl changed = with(labelRules().thresholds().withFixed(labelIndex(label), probability, labels().size()));
+        List<String> dropped = dropLabels();
+        boolean decidesRemoval = dropped.size() == 1 && (labels().size() == 2 || dropped.contains(label));
+        return decidesRemoval ? changed.withDropThreshold(changed.defaultDropThreshold(dropped.getFirst())) : changed;
     }
 
     @Override
@@ -274,8 +299,11 @@ public final class ModelImpl extends Model {
 
     @Override
     public ModelImpl withLabelThresholds(List<Double> thresholds) {
-        return with(
-                metadata.withLabelRules(labelRules().withThresholds(labelNames().reordered(thresholds))));
+        return with(new LabelThresholds(labelNames().reordered(thresholds)));
+    }
+
+    private ModelImpl with(LabelThresholds thresholds) {
+        return with(metadata.withLabelRules(labelRules().withThresholds(thresholds)));
     }
 
     // Site templates

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.format.ThresholdSection;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.score.MarkupScorer;
@@ -59,7 +60,9 @@ public record ModelMetadata(
                 manifest,
                 file.required("NAME", ModelMetadata::readNames),
                 file.required("GOLD", from -> SelfCheck.readAll(from, labels)),
-                file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE),
+                file.optional("RULE", LabelRules::read)
+                        .orElse(LabelRules.NONE)
+                        .withFixed(ThresholdSection.read(file, labels)),
                 file.optional("ALIA", ModelMetadata::readLabelNames).orElse(LabelNames.STANDARD));
     }
 
@@ -83,9 +86,10 @@ public record ModelMetadata(
             to.writeDouble(policy.review());
             to.writeDouble(policy.drop());
         });
-        if (!labelRules.equals(LabelRules.NONE)) {
+        if (labelRules.needsSection()) {
             out.section("RULE", labelRules::write);
         }
+        ThresholdSection.write(labelRules.thresholds().fixed(), out);
         if (!labelNames.isStandard()) {
             out.section("ALIA", to -> {
                 to.writeText(labelNames.story());
@@ -99,10 +103,13 @@ public record ModelMetadata(
 
     /** Returns the oldest format version that has these sections. */
     public int formatVersion() {
+        if (!labelRules.thresholds().fixed().isEmpty()) {
+            return ThresholdSection.VERSION;
+        }
         if (!labelNames.isStandard()) {
             return 10;
         }
-        return labelRules.equals(LabelRules.NONE) ? 1 : 9;
+        return labelRules.needsSection() ? 9 : 1;
     }
 
     /** Throws {@link IllegalArgumentException} unless the metadata suits a model's labels. */

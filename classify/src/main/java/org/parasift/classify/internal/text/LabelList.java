@@ -14,4 +14,13 @@ public final class LabelList {
         String rest = named < labels.size() ? " and " + (labels.size() - named) + " more" : "";
         return String.join(", ", labels.subList(0, named)) + rest;
     }
+
+    /** Returns the index of a label, and throws {@link IllegalArgumentException} if a model's labels lack it. */
+    public static int indexOf(String label, List<String> labels) {
+        int index = labels.indexOf(label);
+        if (index < 0) {
+            throw new IllegalArgumentException("the model has no label '" + label + "' (its labels: " + of(labels) + ")");
+        }
+        return index;
+    }
 }

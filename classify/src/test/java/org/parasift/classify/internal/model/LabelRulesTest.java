@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
@@ -58,6 +59,60 @@ class LabelRulesTest {
         assertThat(verdict.probabilities()).isEqualTo(afterStoring(MODEL).probabilities());
         assertThat(verdict.decision()).isEqualTo(Decision.KEEP);
         assertThat(afterStoring(model.withLabelThresholds(List.of())).label()).isEqualTo("news");
+    }
+
+    @Test
+    void aLabelIsPredictedExactlyFromItsThreshold() {
+        double gossip = afterStoring(MODEL).probability("gossip");
+        assertThat(afterStoring(MODEL.withThreshold("gossip", gossip)).label()).isEqualTo("gossip");
+        assertThat(afterStoring(MODEL.withThreshold("gossip", Math.nextUp(gossip))).label())
+                .isEqualTo("news");
+        assertThat(afterStoring(MODEL.withThreshold("news", 0.5)).label()).isEqualTo("advert");
+    }
+
+    @Test
+    void theMostProbableOfTheLabelsThatReachTheirThresholdsIsPredicted() {
+        Model model = MODEL.withThreshold("advert", 0.01).withThreshold("news", 0.35);
+        assertThat(afterStoring(model).label()).isEqualTo("news");
+        assertThat(ModelSections.parse(ModelSections.bytes(model)).thresholds())
+                .isEqualTo(Map.of("advert", 0.01, "news", 0.35));
+        assertThat(ModelSections.bytes(model.withLabelThresholds(List.of()))).isEqualTo(ModelSections.bytes(MODEL));
+    }
+
+    @Test
+    void theClosestLabelIsPredictedIfAllMissTheirThresholds() {
+        Model model =
+                MODEL.withThreshold("advert", 0.9).withThreshold("gossip", 0.5).withThreshold("news", 0.9);
+        assertThat(afterStoring(model).label()).isEqualTo("gossip");
+    }
+
+    @Test
+    void theDropThresholdFollowsThatOfTheLabelToDrop() {
+        List<String> advert = List.of("advert");
+        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("advert", 0.2)).decision())
+                .isEqualTo(Decision.DROP);
+        assertThat(afterStoring(MODEL.withThreshold("advert", 0.2).withDropLabels(advert)).decision())
+                .isEqualTo(Decision.DROP);
+        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("gossip", 0.2)).decision())
+                .isEqualTo(Decision.KEEP);
+    }
+
+    @Test
+    void oneOfTwoLabelsHasAThreshold() {
+        ParagraphClassifier classifier =
+                ParagraphClassifier.builtIn().withThreshold("spam", 0.9).withThreshold("on-topic", 0.7);
+        assertThat(classifier.model().thresholds()).isEqualTo(Map.of("on-topic", 0.7));
+        assertThat(classifier.model().policy().drop()).isEqualTo(0.3);
+        assertThat(classifier.classifyText("Read more").label()).isEqualTo("spam");
+        assertThat(classifier.withThreshold("on-topic", 0).classifyText("Read more").label())
+                .isEqualTo("on-topic");
+    }
+
+    @Test
+    void aThresholdRequiresAKnownLabelAndAProbability() {
+        assertThatThrownBy(() -> MODEL.withThreshold("sport", 0.5))
+                .hasMessage("the model has no label 'sport' (its labels: advert, gossip, news)");
+        assertThatThrownBy(() -> MODEL.withThreshold("news", 80)).hasMessage("threshold 80.0 (expected 0 to 1)");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.RecipeSections;
 import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.format.ThresholdSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
@@ -36,8 +37,8 @@ import org.parasift.text.ParagraphSplitter;
 public final class MultiLabelModelImpl extends MultiLabelModel {
     private static final int FORMAT_VERSION = 5;
     private static final int FORMAT_VERSION_WITH_ENCODER = 9;
-    private static final List<String> SECTIONS =
-            List.of(ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
+    private static final List<String> SECTIONS = List.of(
+            ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "THRS", "MANI", "GOLD");
 
     private final Recipe recipe;
     private final Extractor extractor;
@@ -124,6 +125,17 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     }
 
     @Override
+    public SortedMap<String, Double> thresholds() {
+        return rule.fixed().byName(labels::get);
+    }
+
+    @Override
+    public MultiLabelModelImpl withThreshold(String label, double probability) {
+        LabelRule changed = rule.withFixed(rule.fixed().with(LabelList.indexOf(label, labels), probability));
+        return new MultiLabelModelImpl(recipe, idf, labels, weights, changed, calibration, manifest, selfCheckTexts);
+    }
+
+    @Override
     public boolean predictsAtLeastOneLabel() {
         return rule.atLeastOne();
     }
@@ -146,7 +158,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     /** Returns the indices of the predicted labels. A text without a known feature gets none. */
     public int[] select(double[] scores) {
         boolean noEvidence = weights.size() > 0 && weights.areBiases(scores);
-        return noEvidence ? new int[0] : rule.select(scores);
+        return noEvidence ? new int[0] : rule.select(scores, this::probability);
     }
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
@@ -166,8 +178,15 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     @Override
     public void write(OutputStream out) throws IOException {
-        int version = recipe().encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
-        ModelContainer.write(version, this::writeSections, out);
+        ModelContainer.write(formatVersion(), this::writeSections, out);
+    }
+
+    /** Returns the oldest format version that has all sections. */
+    private int formatVersion() {
+        if (!rule.fixed().isEmpty()) {
+            return ThresholdSection.VERSION;
+        }
+        return recipe.encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
     }
 
     private void writeSections(ModelWriter file) throws IOException {
@@ -180,6 +199,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         file.section("LABL", to -> to.writeTexts(labels));
         file.optional("IDFS", idf, WeightSections::writeIdf);
         file.section("CALI", to -> CalibrationSection.write(calibration, to));
+        ThresholdSection.write(rule.fixed(), file);
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
         file.section(
                 "GOLD",
@@ -217,7 +237,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
                 file.optional("IDFS", WeightSections::readIdf),
                 labels,
                 scoring.weights(),
-                scoring.rule(),
+                scoring.rule().withFixed(ThresholdSection.read(file, labels.size())),
                 calibration,
                 file.required("MANI", ModelContainer::readManifest),
                 checks.stream().map(SelfCheck::text).toList());

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.pipeline.unit;
 import java.util.List;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 
 /**
@@ -72,6 +73,11 @@ public final class UnitPrediction {
     /** Returns the index of the predicted label. */
     public int label() {
         return label;
+    }
+
+    /** Returns the index of the label to report. A fixed threshold applies whichever pass has scored the unit. */
+    public int label(LabelThresholds thresholds) {
+        return thresholds.fixed().isEmpty() ? label : thresholds.select(probabilities);
     }
 
     /** Returns the probabilities by label, which must not be modified. */
