@@ -121,15 +121,18 @@ final class ClassFolders {
                 throw new MalformedDataException(0, RecordOptions.tooLarge(options.largestRecord()));
             }
         }
-        String text = ParagraphSplitter.trim(options.textConverter().apply(decoder.apply(file, bytes)));
+        String written = decoder.apply(file, bytes);
+        String converted = options.textConverter().apply(written);
+        String text = ParagraphSplitter.trim(converted);
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {
             notices.skip("a blank text", " (--strict refuses such files)", file.toString());
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
-            rows.add(new Row(
-                    0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, "", Example.Metadata.NONE));
+            Example.Metadata origin =
+                    Example.Metadata.NONE.ofRow(file.toString(), converted.equals(written) ? "" : written);
+            rows.add(new Row(0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, "", origin));
         }
     }
 

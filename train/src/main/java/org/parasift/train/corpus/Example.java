@@ -34,7 +34,7 @@ public record Example(
         long line,
         Metadata metadata) {
     /**
-     * The fields that cleaning reads besides the text, and the origin of the label.
+     * The fields that cleaning reads besides the text, and the origin of the row and its label.
      *
      * @param title the article's title, or an empty string
      * @param site the site that fields such as {@code url} imply, or an empty string. If templates may also name the
@@ -42,8 +42,13 @@ public record Example(
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
      * @param group the name that a standalone text shares with others that must be in the same fold, such as the URL of
      *     a reviewed product, or an empty string
+     * @param id the row's value in the id column, the path of a text that is a file of its own, or an empty string
+     * @param file the file that contains the row if the corpus joins several, and otherwise an empty string
+     * @param written the text as the file has it if reading converted its HTML or trimmed its cell, and otherwise an
+     *     empty string
      */
-    public record Metadata(String title, String site, boolean accepted, String group) {
+    public record Metadata(
+            String title, String site, boolean accepted, String group, String id, String file, String written) {
         /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
@@ -69,13 +74,36 @@ public record Example(
         }
 
         /**
+         * Creates the metadata of a row that was not read from a file.
+         *
+         * @param title the article's title, or an empty string
+         * @param site the implied site, or an empty string
+         * @param accepted whether the label is an accepted suggestion
+         * @param group the name of the row's group, or an empty string
+         */
+        public Metadata(String title, String site, boolean accepted, String group) {
+            this(title, site, accepted, group, "", "", "");
+        }
+
+        /**
          * Returns a copy with another origin of the label.
          *
          * @param isAccepted whether the label is an accepted suggestion
          * @return the copy
          */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group);
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group, id, file, written);
+        }
+
+        /** Returns a copy for a row of another file or group. */
+        Metadata inFile(String otherFile, String otherGroup) {
+            return new Metadata(title, site, accepted, otherGroup, id, otherFile, written);
+        }
+
+        /** Returns a copy with another {@link #id} and {@link #written} text. */
+        Metadata ofRow(String rowId, String writtenText) {
+            boolean same = id.equals(rowId) && written.equals(writtenText);
+            return same ? this : new Metadata(title, site, accepted, group, rowId, file, writtenText);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,8 +55,7 @@ final class LabelledRows {
             String site,
             Example.Metadata metadata) {
         Row inGroup(String name) {
-            Example.Metadata grouped =
-                    new Example.Metadata(metadata.title(), metadata.site(), metadata.accepted(), name);
+            Example.Metadata grouped = metadata.inFile(metadata.file(), name);
             return new Row(line, article, paragraph, label, text, kind, sure, site, grouped);
         }
     }
@@ -88,6 +88,9 @@ final class LabelledRows {
 
     /** The value in the id column of each standalone text. */
     private final List<String> ids = new ArrayList<>();
+
+    /** The HTML behind each converted text. Equal texts may come from different HTML, so the keys are identities. */
+    private final IdentityHashMap<String, String> htmlOfText = new IdentityHashMap<>();
 
     /** What a file holds. */
     enum Kind {
@@ -125,7 +128,7 @@ final class LabelledRows {
                 options.encoding(),
                 options.lenient(),
                 options.largestRecord(),
-                options.textConverter(),
+                all::convert,
                 false,
                 1,
                 false,
@@ -144,6 +147,14 @@ final class LabelledRows {
         } catch (MalformedDataException e) {
             throw InputException.in(file, e);
         }
+    }
+
+    private String convert(String value) {
+        String text = options.textConverter().apply(value);
+        if (!text.isEmpty() && !text.equals(value)) {
+            htmlOfText.put(text, value);
+        }
+        return text;
     }
 
     private void read(DataReader reader) throws IOException {
@@ -369,6 +380,7 @@ final class LabelledRows {
             sure = Sure.NO;
         }
         boolean kindIsLabel = columns.kind().equals(columns.label());
+        String written = htmlOfText.getOrDefault(record.text(Field.TEXT), record.text(Field.TEXT));
         rows.add(new Row(
                 record.line(),
                 article,
@@ -378,7 +390,7 @@ final class LabelledRows {
                 kindIsLabel ? "" : record.text(Field.KIND),
                 sure,
                 record.text(Field.SITE),
-                metadata));
+                metadata.ofRow(record.text(Field.ID), written.equals(text) ? "" : written)));
         return true;
     }
 
