@@ -8,6 +8,7 @@ module org.parasift.features {
 
     // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
     // those jars may be on the class path, which a qualified export cannot name.
+    exports org.parasift.features.internal.column;
     exports org.parasift.features.internal.encoder;
     exports org.parasift.features.internal.family;
     exports org.parasift.features.internal.hash;

@@ -30,6 +30,10 @@ public final class FeatureExtractor {
     private final Extractor extractor;
 
     FeatureExtractor(Recipe recipe, @Nullable IdfTable idf) {
+        if (recipe.featureColumns().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the recipe has the family 'columns' (expected only families that read the text; remove that line)");
+        }
         this.recipe = recipe;
         this.idf = idf;
         this.extractor = idf == null ? recipe.compile() : recipe.compile(idf);

@@ -1,4 +1,6 @@
 package org.parasift.features.internal.page;
+import org.parasift.features.internal.hash.KeyTable;
+import java.util.Map;
 
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -73,6 +75,8 @@ public final class AnalyzedPage {
     private int made;
 
     private Tokenizer tokenizer = Tokenizer.standard();
+    private Map<String, String> cells = Map.of();
+    private @Nullable KeyTable stopWords;
     private @Nullable DenseAnalyses dense;
     private @Nullable VectorSum vectorSum;
     private @Nullable Object reader;
@@ -91,8 +95,7 @@ public final class AnalyzedPage {
      */
     public void open(Article article, Tokenizer tokenizer) {
         text.copy(article);
-        this.tokenizer = tokenizer;
-        made = 0;
+        reset(tokenizer);
     }
 
     /**
@@ -103,8 +106,7 @@ public final class AnalyzedPage {
      */
     public void open(String plain, Tokenizer tokenizer) {
         text.copy(plain);
-        this.tokenizer = tokenizer;
-        made = 0;
+        reset(tokenizer);
     }
 
     /**
@@ -117,8 +119,32 @@ public final class AnalyzedPage {
      */
     public void open(char[] chars, int from, int to, Tokenizer tokenizer) {
         text.copy(chars, from, to);
-        this.tokenizer = tokenizer;
+        reset(tokenizer);
+    }
+
+    private void reset(Tokenizer newTokenizer) {
+        tokenizer = newTokenizer;
+        cells = Map.of();
         made = 0;
+    }
+
+    /** Sets the cells of the open text's feature columns, by name. Opening another text clears them. */
+    public void setCells(Map<String, String> newCells) {
+        cells = newCells;
+    }
+
+    /** Returns the cells of the feature columns, which may be none. */
+    public Map<String, String> cells() {
+        return cells;
+    }
+
+    /** Leaves the words with some hashes out of the tokens, until this is called again. Null leaves none out. */
+    @SuppressWarnings("ReferenceEquality") // each extractor has one table
+    public void skip(@Nullable KeyTable hashes) {
+        if (hashes != stopWords) {
+            stopWords = hashes;
+            made = 0;
+        }
     }
 
     /** {@return the number of paragraphs} */
@@ -280,9 +306,17 @@ public final class AnalyzedPage {
         }
     }
 
+    private void tokenize() {
+        if (stopWords == null) {
+            text.tokenize(tokenizer);
+        } else {
+            text.tokenizeWithout(tokenizer, stopWords);
+        }
+    }
+
     private Runnable task(Analysis analysis) {
         return switch (analysis) {
-            case TOKENS -> () -> text.tokenize(tokenizer);
+            case TOKENS -> this::tokenize;
             case ENTRIES -> () -> entries.read(text().tokens(), tokenizer);
             case LAYOUT -> () -> dense().layout.read(text());
             case VOCABULARY -> () -> vocabulary.read(text().tokens());

@@ -1,4 +1,7 @@
 package org.parasift.features.internal.recipe;
+import org.parasift.features.internal.family.FeatureColumns;
+import org.parasift.features.internal.family.StopWords;
+import org.parasift.features.internal.hash.KeyTable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +52,8 @@ public final class Extractor {
     /** The position of each term's key in {@link #termNames}. */
     private final Map<Long, Integer> terms = new HashMap<>();
 
+    private final @Nullable KeyTable stopWords;
+    private final @Nullable FeatureColumns featureColumns;
     private final @Nullable WordTable lexicon;
     private final @Nullable LineCounts seenLines;
     private final @Nullable TextScorer scorer;
@@ -59,6 +64,8 @@ public final class Extractor {
         List<DenseFamily> denseFamilies = new ArrayList<>();
         List<Column> all = new ArrayList<>();
         int[] firsts = new int[families.size()];
+        KeyTable skipped = null;
+        FeatureColumns ofTable = null;
         for (FeatureFamily family : families) {
             if (family instanceof SparseFamily bag) {
                 bagFamilies.add(bag);
@@ -70,8 +77,14 @@ public final class Extractor {
             } else if (family instanceof TermColumns selected) {
                 termNames.addAll(selected.names());
                 selected.keys().forEach(key -> terms.put(key, terms.size()));
+            } else if (family instanceof StopWords words) {
+                skipped = words.hashes(tokenizer);
+            } else if (family instanceof FeatureColumns named) {
+                ofTable = named;
             }
         }
+        this.stopWords = skipped;
+        this.featureColumns = ofTable;
         this.bags = new WeightedBags(bagFamilies, weighting, knowledge.idf().orElse(null));
         this.columnFamilies = denseFamilies.toArray(new DenseFamily[0]);
         this.firstColumn = firsts;
@@ -129,14 +142,18 @@ public final class Extractor {
     }
 
     /**
-     * Extracts only the weighted sparse features.
+     * Extracts only the sparse features: the weighted ones of the text, and then those of its feature columns.
      *
      * @param page the open article
      * @param paragraph the index of the paragraph
      * @param into the vector to overwrite
      */
     public void bags(AnalyzedPage page, int paragraph, FeatureBuffer into) {
+        page.skip(stopWords);
         bags.extract(page, paragraph, into);
+        if (featureColumns != null) {
+            featureColumns.add(page.cells(), into);
+        }
     }
 
     /**
@@ -149,7 +166,14 @@ public final class Extractor {
     public void extract(AnalyzedPage page, int paragraph, KeyNames names) {
         List<String> words = new ArrayList<>();
         tokenizer.tokenize(page.paragraphText(paragraph)).forEach(token -> words.add(token.text()));
+        if (stopWords != null) {
+            words.removeIf(word -> stopWords.row(Tokenizer.hash(word)) >= 0);
+        }
+        page.skip(stopWords);
         bags.names(page, paragraph, words, names);
+        if (featureColumns != null) {
+            featureColumns.names(page.cells(), names);
+        }
         for (Column column : columns) {
             column.names(names);
         }
@@ -169,6 +193,9 @@ public final class Extractor {
         KeyNames names = new KeyNames();
         for (Column column : columns) {
             column.names(names);
+        }
+        if (featureColumns != null) {
+            featureColumns.names(Map.of(), names);
         }
         return names.byKey().keySet();
     }
@@ -218,12 +245,14 @@ public final class Extractor {
         for (int i = 0; i < present.size(); i++) {
             Integer term = terms.get(present.key(i));
             if (term != null) {
-                into[columns.length + term] = present.value(i);
+                // Trees know only whether a column has a feature.
+                into[columns.length + term] = featureColumns == null ? present.value(i) : 1;
             }
         }
     }
 
     private void attach(AnalyzedPage page) {
+        page.skip(stopWords);
         if (!page.isReadBy(this)) {
             page.readBy(this, lexicon, seenLines, scorer == null ? null : new ArticleScorer(page, bags, scorer));
         }

@@ -1,4 +1,9 @@
 package org.parasift.features.internal.recipe;
+import org.parasift.features.internal.family.FeatureColumns;
+import org.parasift.features.internal.family.StopWords;
+import org.parasift.features.internal.column.FeatureColumn;
+import org.parasift.features.internal.text.WordLists;
+import java.util.stream.Stream;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +41,9 @@ enum FamilySyntax {
     RUNS("runs"),
     REPETITION("repetition"),
     COHESION("cohesion"),
+    STOP("stop [words=the,of] [list=english]"),
+    /** Training writes this from the feature columns, each as its kind, its URL-encoded name and any knots. */
+    COLUMNS("columns categories=desk text=title numbers=price:10,20,90"),
 
     // Only tree models have the rest, so the guide to features omits them. The first four need the model's learned
     // data.
@@ -94,6 +102,9 @@ enum FamilySyntax {
             case RUNS -> new RunColumns();
             case REPETITION -> new RepetitionColumns();
             case COHESION -> new CohesionColumns();
+            case STOP -> stopWords(clause);
+            case COLUMNS -> new FeatureColumns(
+                    clause.rest().stream().map(FamilySyntax::column).toList());
             case MEANING -> new MeaningColumns();
             case PASSAGES -> new PassageColumns();
             case SITE_MEMORY -> new MemoryColumns();
@@ -113,6 +124,28 @@ enum FamilySyntax {
                         .findFirst())
                 .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
                         + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
+    }
+
+    /** A named list is stored as its words, so that a model does not depend on it. */
+    private static StopWords stopWords(Clause clause) {
+        List<String> words = new ArrayList<>(clause.list("words"));
+        if (clause.choice("list", List.of("none", "english"), 0) == 1) {
+            words.addAll(WordLists.stopWords());
+        }
+        clause.requireAllRead();
+        return new StopWords(words);
+    }
+
+    private static FeatureColumn column(String argument) {
+        String[] parts = argument.split("[=:]", 3);
+        FeatureColumn.Kind kind = Stream.of(FeatureColumn.Kind.values())
+                .filter(known -> FeatureColumns.keyword(known).equals(parts[0]))
+                .findFirst()
+                .orElseThrow(Clause.Malformed::new);
+        List<Double> knots = parts.length < 3
+                ? List.of()
+                : Stream.of(parts[2].split(",", -1)).map(Double::valueOf).toList();
+        return new FeatureColumn(URLDecoder.decode(parts[1], StandardCharsets.UTF_8), kind, knots);
     }
 
     private static TermColumns terms(List<String> terms) {

@@ -1,4 +1,6 @@
 package org.parasift.features.internal.recipe;
+import org.parasift.features.internal.family.FeatureColumns;
+import org.parasift.features.internal.family.StopWords;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -141,6 +143,30 @@ public record Recipe(Set<Tailoring> tailorings, List<FeatureFamily> families, We
             }
         }
         return Optional.empty();
+    }
+
+    /** {@return the columns that must accompany each text, if there are any} */
+    public Optional<FeatureColumns> featureColumns() {
+        for (FeatureFamily family : families) {
+            if (family instanceof FeatureColumns columns) {
+                return Optional.of(columns);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a copy with feature columns added, or with its own replaced. */
+    public Recipe with(FeatureColumns columns) {
+        List<FeatureFamily> all = new ArrayList<>(families);
+        all.removeIf(FeatureColumns.class::isInstance);
+        all.add(columns);
+        return new Recipe(tailorings, all, weighting);
+    }
+
+    /** {@return the oldest version of the model format that has all of the families} */
+    public int formatVersion() {
+        boolean isNew = families.stream().anyMatch(own -> own instanceof FeatureColumns || own instanceof StopWords);
+        return isNew ? 12 : 1;
     }
 
     /** {@return whether a family reads the paragraph's place in its article, rather than its text alone} */

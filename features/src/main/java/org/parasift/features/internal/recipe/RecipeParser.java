@@ -1,4 +1,6 @@
 package org.parasift.features.internal.recipe;
+import org.parasift.token.Tokenizer;
+import org.parasift.features.internal.family.StopWords;
 
 import static org.parasift.features.internal.recipe.ClauseSplitter.RECIPE;
 import static org.parasift.features.internal.recipe.ClauseSplitter.TOKENS;
@@ -48,9 +50,14 @@ final class RecipeParser {
                 readFamily(clause);
             }
         }
-        if (families.isEmpty()) {
+        if (families.stream().allMatch(StopWords.class::isInstance)) {
             throw new IllegalArgumentException(
                     "the recipe has no feature family (expected one such as words orders=1,2)");
+        }
+        for (FeatureFamily family : families) {
+            if (family instanceof StopWords words) {
+                words.hashes(Tokenizer.with(tailorings)); // refuses a word that could never match
+            }
         }
         return new Parts(tailorings, families, weighting);
     }

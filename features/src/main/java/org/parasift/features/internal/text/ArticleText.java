@@ -1,4 +1,6 @@
 package org.parasift.features.internal.text;
+import org.parasift.features.internal.hash.KeyTable;
+import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import org.parasift.text.Article;
@@ -21,6 +23,7 @@ public final class ArticleText {
     private int[] firstToken = new int[65];
 
     private final Tokens tokens = new Tokens();
+    private @Nullable Tokens unfiltered;
 
     /** Copies and tokenizes an article. */
     public void read(Article article, Tokenizer tokenizer) {
@@ -124,6 +127,28 @@ public final class ArticleText {
         for (int p = 0; p < paragraphs; p++) {
             firstToken[p] = tokens.size();
             tokenizer.tokenize(chars, start[p], end[p], tokens);
+        }
+        firstToken[paragraphs] = tokens.size();
+    }
+
+    /** Tokenizes the text that was copied last, without the tokens that have one of some hashes. */
+    public void tokenizeWithout(Tokenizer tokenizer, KeyTable skipped) {
+        if (unfiltered == null) {
+            unfiltered = new Tokens();
+        }
+        tokens.clear();
+        for (int p = 0; p < paragraphs; p++) {
+            firstToken[p] = tokens.size();
+            unfiltered.clear();
+            tokenizer.tokenize(chars, start[p], end[p], unfiltered);
+            int from = start[p];
+            for (int i = 0; i < unfiltered.size(); i++) {
+                if (skipped.row(unfiltered.hash(i)) >= 0) {
+                    tokenizer.tokenize(chars, from, unfiltered.start(i), tokens);
+                    from = unfiltered.end(i);
+                }
+            }
+            tokenizer.tokenize(chars, from, end[p], tokens);
         }
         firstToken[paragraphs] = tokens.size();
     }

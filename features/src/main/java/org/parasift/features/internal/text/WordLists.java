@@ -84,6 +84,11 @@ public final class WordLists {
 
     private WordLists() {}
 
+    /** Returns the English stop words. */
+    public static List<String> stopWords() {
+        return List.of(LISTS[0].split("\\s+", -1));
+    }
+
     /** Returns the bits of the lists that contain the word with this hash. */
     public static int of(long hash) {
         int number = WORDS.find(hash);

@@ -1,0 +1,47 @@
+package org.parasift.features.internal.family;
+
+import java.util.List;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.token.Tokenizer;
+
+/**
+ * Words that the other families skip. A word pair joins the words on both sides of a skipped one.
+ *
+ * @param words the folded words, sorted
+ */
+public record StopWords(List<String> words) implements FeatureFamily {
+    /** Folds and sorts the words. Throws {@link IllegalArgumentException} if there is none. */
+    public StopWords {
+        words = words.stream().map(Tokenizer::fold).distinct().sorted().toList();
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("no stop words (expected words=… or list=english)");
+        }
+    }
+
+    @Override
+    public String line() {
+        return "stop words=" + String.join(",", words);
+    }
+
+    @Override
+    public boolean usesContext() {
+        return false;
+    }
+
+    /**
+     * Returns the hashes of the words' tokens.
+     *
+     * @throws IllegalArgumentException if a word is not exactly one token, and so could never match
+     */
+    public KeyTable hashes(Tokenizer tokenizer) {
+        for (String word : words) {
+            List<String> tokens =
+                    tokenizer.tokenize(word).stream().map(token -> token.text()).toList();
+            if (!tokens.equals(List.of(word))) {
+                throw new IllegalArgumentException(
+                        "stop word '" + word + "' (expected one token, but the tokenizer finds " + tokens + ")");
+            }
+        }
+        return KeyTable.of(words.stream().mapToLong(Tokenizer::hash).distinct().toArray());
+    }
+}
