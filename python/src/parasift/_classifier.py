@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Self
 
-from . import _arrays, _batches, _columns, _labels, _records, _saved_classes, _training
+from . import _arrays, _batches, _columns, _encoded_labels, _labels, _records, _saved_classes, _training
 from ._errors import not_fitted, warn
 from ._options import flags
 from ._process import Process
@@ -140,6 +140,8 @@ class TextClassifier:
         if targets.form == "single" and (combined := _labels.combined(targets.classes, targets.classes)):
             warn(f"{combined!r} counts as one class; for several labels per text, pass a list for each")
         options = {name: getattr(self, name) for name in _parameters(TextClassifier)}
+        if _encoded_labels.are_encoded(targets):
+            options["drop_label"] = _encoded_labels.drop_label(texts, targets, options)
         model, names, summary = _training.train_classifier(texts, targets, options)
         return self._set_model(model, targets.form, targets.classes, names, summary)
 

@@ -3,40 +3,20 @@
 import json
 import os
 import re
-import subprocess
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from . import _batches, _columns, _java, _labels, _records
+from . import _batches, _columns, _commands, _java, _labels, _records
+from ._commands import Output
 from ._errors import ProcessError, RecordError, warn
 from ._options import flags
 from ._templates import Templates
 
-_PROGRESS = re.compile(r"^(?: *\d+ %|start  ).*\n", re.MULTILINE)
-_FILES = re.compile(r"^(?:wrote|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
 _WHOLE_TEXTS = "--article-column="  # texts with the same title or URL are still separate articles
 _WARNING = re.compile(r"^parasift: (.*)", re.MULTILINE)
-_SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
-
-
-@dataclass(frozen=True)
-class Output:
-    """What a training command printed."""
-
-    stdout: str
-    stderr: str
-
-    @property
-    def summary(self) -> str:
-        """The scores, without the list of files written."""
-        return _FILES.sub("", self.stdout).rstrip()
-
-    def warn_about_skipped_texts(self) -> None:
-        for message in _SKIPPED.findall(self.stderr):
-            warn(_with_positions(message))
 
 
 @dataclass(frozen=True)
@@ -53,7 +33,7 @@ class Model:
     def read(file: str | os.PathLike[str]) -> Model:
         path = Path(file).expanduser().absolute()
         content = path.read_bytes()
-        description = json.loads(_run(["inspect", str(path), "--json"]).stdout)
+        description = json.loads(_commands.run(["inspect", str(path), "--json"]).stdout)
         multi_label = description.get("multiLabel", False)
         labels, manifest = description["labels"], description["manifest"]
         return Model(content, labels, multi_label, manifest, description.get("encoderFolder"))
@@ -72,7 +52,7 @@ def with_manifest_entry(content: bytes, key: str, value: str) -> bytes:
         file = Path(folder, "model.psm")
         file.write_bytes(content)
         command = _java.class_command("org.parasift.cli.internal.client.ManifestEditor", [file.name, key])
-        _communicate(command, value.encode(), cwd=folder)
+        _commands.communicate(command, value.encode(), cwd=folder)
         return file.read_bytes()
 
 
@@ -150,12 +130,14 @@ def learn_templates(
         corpus, table = Path(folder, "articles.jsonl"), Path(folder, "templates.csv")
         with corpus.open("wb") as file:
             file.writelines(_articles(texts, _columns.aligned(sites, texts), html))
-        output = _run(["templates", str(corpus), _WHOLE_TEXTS, "--lenient", f"--output={table}", *flags(options)])
+        output = _commands.run(
+            ["templates", str(corpus), _WHOLE_TEXTS, "--lenient", f"--output={table}", *flags(options)]
+        )
         templates = Templates(table.read_bytes())
     for message in _WARNING.findall(output.stderr):
         expected = "HTML converted to text" in message or (sites is None and "without a site" in message)
         if not expected:
-            warn(_with_positions(message, str(corpus)))
+            warn(_commands.with_positions(message, str(corpus)))
     return templates
 
 
@@ -204,7 +186,9 @@ def train_topic(
     names = ["on-topic" if on_topic in row else "off-topic" for row in targets.rows]
     path = Path(output).expanduser().absolute()
     options = {"output": path, "topic": topic, "recall": recall, "model": model, "vectors": vectors, "seed": seed}
-    result = _run(["train-topic", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles))
+    result = _commands.run(
+        ["train-topic", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles)
+    )
     result.warn_about_skipped_texts()
     return TrainedTopic(path, result.summary.replace(" (-, label on-topic)", ""))
 
@@ -244,7 +228,9 @@ def correct_topic(
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
         file = Path(folder, "model.psm")
         options = {"output": file, "model": model or "built-in", "seed": seed}
-        result = _run(["train", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles))
+        result = _commands.run(
+            ["train", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles)
+        )
         manifest = json.loads(Path(folder, "model.manifest.json").read_bytes())
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(file.read_bytes())
@@ -302,7 +288,7 @@ def _train(
         arguments.append("--multi-label")
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
         file = Path(folder, "model.psm")
-        output = _run([*arguments, f"--output={file}"], _examples(texts, labels))
+        output = _commands.run([*arguments, f"--output={file}"], _examples(texts, labels))
         return Model.of_training(file, multi_label=targets.form != "single"), output
 
 
@@ -314,28 +300,3 @@ def _examples(texts: Iterable[object], labels: Iterable[object], titles: Iterabl
         except RecordError as error:
             raise RecordError(f"text at position {position}: {error}") from None
     return b"".join(lines)
-
-
-def _run(arguments: Sequence[str], stdin: bytes = b"") -> Output:
-    with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        command = _java.command(_java.portable(arguments, Path(folder)), input_bytes=len(stdin) or None)
-        return _communicate(command, stdin)
-
-
-def _communicate(command: Sequence[str], stdin: bytes, cwd: str | None = None) -> Output:
-    """Runs a command to its end. An exception such as KeyboardInterrupt kills the process."""
-    with _java.start(command, stderr=subprocess.PIPE, cwd=cwd) as process:
-        try:
-            stdout, stderr = process.communicate(stdin)
-        finally:
-            process.kill()
-            process.wait()
-    output = Output(stdout.decode(errors="replace"), _PROGRESS.sub("", stderr.decode(errors="replace")))
-    if process.returncode != 0:
-        raise _java.failure(process.returncode, _with_positions(output.stderr or output.stdout).strip())
-    return output
-
-
-def _with_positions(message: str, file: str = "standard input") -> str:
-    """Replaces line numbers of the training data, which count from 1, with positions in the caller's texts."""
-    return re.sub(re.escape(file) + r":(\d+)", lambda place: f"position {int(place[1]) - 1}", message)
