@@ -10,7 +10,7 @@
  *
  * <p>Start with {@link Evaluation}, which holds the {@link Scores} of a classifier and of the baselines, and a
  * {@link Prediction} per row. {@link Decisions} counts what cleaning would remove. {@link MultiLabelScores} evaluates
- * multi-label classifiers.
+ * multi-label classifiers. {@link HeldOutPredictions} lists the errors of either kind, and writes them for correction.
  */
 @NullMarked
 package org.parasift.train.eval;

@@ -108,7 +108,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Checks that no output replaces an input. Commands with other output options override this. */
     protected OverwriteGuard checkFiles() throws IOException {
-        Set<String> options = Set.of("--output", "--report", "--json");
+        Set<String> options = Set.of("--output", "--report", "--json", "--predictions");
         return new OverwriteGuard(spec, options, OverwriteGuard.outputs(spec, options), false, false);
     }
 

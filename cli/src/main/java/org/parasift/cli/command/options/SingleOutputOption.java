@@ -15,6 +15,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.write.OutputNames;
 import org.parasift.io.internal.write.OutputTarget;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,7 +82,7 @@ public final class SingleOutputOption {
         CommandSpec command = Objects.requireNonNull(verb);
         return command.commandLine().getParseResult().hasMatchedOption("--to")
                 ? Optional.of(chosen)
-                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"));
+                : file().flatMap(file -> format(command, file, bySuffix, OutputNames.BINARY_TABLES));
     }
 
     /**
@@ -91,19 +92,12 @@ public final class SingleOutputOption {
      */
     public static <F extends Enum<F>> Optional<F> format(
             CommandSpec command, Path file, List<F> formats, String unsupported) {
-        String name = file.toString().toUpperCase(Locale.ROOT).replaceFirst("\\.(GZ|ZST|XZ)$", "");
-        if (name.matches(".*\\.(ZIP|BZ2|BR|LZ4|7Z|" + unsupported + ")") || expectsWord(command, name)) {
+        if (OutputNames.isUnwritable(file, unsupported) || expectsWord(command, OutputNames.uncompressed(file))) {
             throw new ParameterException(
                     command.commandLine(),
-                    file + ": " + command.name() + " cannot write this format; use a name that ends in .csv or .jsonl,"
-                            + " and .gz, .zst or .xz to compress");
+                    file + ": " + command.name() + " cannot write this format; " + OutputNames.ADVICE);
         }
-        String usual = name.replaceFirst("\\.(NDJSON|JL)$", ".JSONL")
-                .replaceFirst("\\.TAB$", ".TSV")
-                .replaceFirst("\\.TXT$", ".TEXT");
-        return formats.stream()
-                .filter(format -> usual.endsWith("." + format.name()))
-                .findFirst();
+        return OutputNames.format(file, formats);
     }
 
     /** Returns whether an input and the output are both named as Word or RTF files. Other input may be written under any name. */

@@ -25,8 +25,11 @@ public final class PredictedRows {
     /** Replaces the label or decision of a record that cannot be read. */
     public static final String ERROR = "ERROR";
 
-    private static final String LABEL = "parasift_label";
-    private static final String PROBABILITY = "parasift_probability";
+    /** The column of the predicted labels. */
+    public static final String LABEL = "parasift_label";
+
+    /** The column of their probabilities. */
+    public static final String PROBABILITY = "parasift_probability";
 
     /** The output formats. */
     public enum Form {

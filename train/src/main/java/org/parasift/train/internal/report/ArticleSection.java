@@ -17,6 +17,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.RowId;
 import org.parasift.train.internal.html.Html;
 
 /** The articles with the most errors and the most confident errors, with their explanations. */
@@ -57,7 +58,7 @@ record ArticleSection(ReportData report) {
                     : paragraph(row);
             paragraphs.add(view.and("text", Html.cut(article.text(p), CHARS)));
         }
-        return View.of("id", article.id())
+        return View.of("id", name(own.get(0).example()))
                 .and("site", own.get(0).example().site())
                 .and(
                         "counts",
@@ -102,7 +103,7 @@ record ArticleSection(ReportData report) {
 
     private View error(Prediction row) {
         Example example = row.example();
-        return View.of("id", example.article().id())
+        return View.of("id", name(example))
                 .and("paragraph", example.article().paragraphs().size() == 1 ? "" : "" + example.paragraph())
                 .and("site", example.site())
                 .and("actual", actual(example))
@@ -112,6 +113,13 @@ record ArticleSection(ReportData report) {
                         NumberFormats.shortProbability(report.findings().confidence(row)))
                 .and("text", Html.cut(example.text(), ERROR_CHARS))
                 .and("reasons", reasons(example));
+    }
+
+    /** Returns the ID of a paragraph's article, or the id of a text as in the file of predictions. */
+    private String name(Example example) {
+        return report.corpus().standalone()
+                ? RowId.withoutFolders(report.corpus(), example)
+                : example.article().id();
     }
 
     /** Returns the actual label and its kind, if any. */
