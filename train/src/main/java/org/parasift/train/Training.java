@@ -116,6 +116,20 @@ public final class Training {
      * @throws InputException if the data is invalid, or its columns are ambiguous
      */
     public static Training of(Path data) throws IOException {
+        return of(List.of(data));
+    }
+
+    /**
+     * Prepares to train on several files or folders, whose formats and columns may differ. They are {@linkplain
+     * CorpusReader#join joined}, so a later file can correct the labels of an earlier one.
+     *
+     * @param data the files or folders
+     * @return a training with the default options
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid, or its columns are ambiguous
+     * @throws IllegalArgumentException if the list is empty
+     */
+    public static Training of(List<Path> data) throws IOException {
         LabelledFile<Corpus> file = LabelledFile.read(data);
         return new Training(TrainingData.of(file.corpus(), file.columns()), file.notes());
     }
@@ -151,6 +165,20 @@ public final class Training {
      * @throws InputException if the data is invalid, or its columns are ambiguous
      */
     public static Training ofMultiLabel(Path data) throws IOException {
+        return ofMultiLabel(List.of(data));
+    }
+
+    /**
+     * Prepares to train on texts with any number of labels each, from several files that are {@linkplain MultiLabelCorpus#join
+     * joined}.
+     *
+     * @param data the files
+     * @return a training with the default options
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid, or its columns are ambiguous
+     * @throws IllegalArgumentException if the list is empty
+     */
+    public static Training ofMultiLabel(List<Path> data) throws IOException {
         LabelledFile<MultiLabelCorpus> file = LabelledFile.readMultiLabel(data);
         return new Training(TrainingData.of(file.corpus()), file.notes());
     }

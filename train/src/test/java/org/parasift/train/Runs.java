@@ -2,6 +2,7 @@ package org.parasift.train;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.data.LabelledFile;
@@ -26,7 +27,7 @@ public final class Runs {
 
     /** Reads data as {@link Training#of(Path)} does. */
     public static TrainingData read(Path data) throws IOException {
-        LabelledFile<Corpus> file = LabelledFile.read(data);
+        LabelledFile<Corpus> file = LabelledFile.read(List.of(data));
         return TrainingData.of(file.corpus(), file.columns());
     }
 

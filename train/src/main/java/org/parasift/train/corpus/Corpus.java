@@ -18,8 +18,8 @@ import org.parasift.train.internal.wording.ReadLog;
 /**
  * A set of labelled articles or standalone texts, as {@link CorpusReader} returns it. Immutable.
  *
- * @param name the file or folder, as the user named it
- * @param file the file that contains the labels, for messages
+ * @param name the file or folder, as the user named it; several are separated by commas
+ * @param file the file that contains the labels, for messages; see {@link #fileOf} if there are several
  * @param standalone whether the rows are standalone texts, each stored as an article of one paragraph
  * @param articles the articles, in order of first appearance
  * @param examples all rows by article and paragraph, including those that are not scored
@@ -91,6 +91,31 @@ public record Corpus(
         return ExampleList.of(examples).counted();
     }
 
+    /** {@return the files that contain the labels, in the order in which they were read} */
+    public List<String> files() {
+        return examples.isEmpty()
+                ? List.of(file)
+                : examples.stream().map(this::fileOf).distinct().toList();
+    }
+
+    /**
+     * Returns the file to which a row's {@linkplain Example#line() line} refers.
+     *
+     * @param row a row of this corpus
+     * @return one of the {@link #files}
+     */
+    public String fileOf(Example row) {
+        return row.metadata().file().isEmpty() ? file : row.metadata().file();
+    }
+
+    /** Returns {@code FILE:LINE}, or the path of a text that is a file of its own. */
+    String placeOf(Example row) {
+        if (row.line() > 0) {
+            return fileOf(row) + ":" + row.line();
+        }
+        return row.metadata().id().isEmpty() ? fileOf(row) : row.metadata().id();
+    }
+
     /** {@return the site of each article by its ID, or an empty string if it has none} */
     public Map<String, String> sites() {
         Map<String, String> sites = new LinkedHashMap<>();
@@ -143,8 +168,7 @@ public record Corpus(
         for (Example example : examples) {
             String label = spellings.of(example.label());
             if (!label.equals(example.label())) {
-                changes.add(
-                        "label " + quote(example.label()) + ", read as " + quote(label), file + ":" + example.line());
+                changes.add("label " + quote(example.label()) + ", read as " + quote(label), placeOf(example));
             }
             spelled.add(example.withLabel(label, example.kind(), example.sure()));
         }
@@ -154,6 +178,12 @@ public record Corpus(
     /** Returns a copy with everything that a reader has noticed. */
     Corpus withNotices(Notices all) {
         return new Corpus(name, file, standalone, articles, examples, sha256ByFile, replaced, ReadLog.of(all));
+    }
+
+    /** Returns a copy with further warnings after its own. */
+    Corpus withFurtherNotices(Notices further) {
+        ReadLog all = ReadLog.join(List.of(warnings, ReadLog.of(further)));
+        return new Corpus(name, file, standalone, articles, examples, sha256ByFile, replaced, all);
     }
 
     /** Returns a summary, such as {@code seeds: 120 paragraphs in 5 articles (on-topic 90, spam 30)}. */

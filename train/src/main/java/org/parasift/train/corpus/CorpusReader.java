@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -90,6 +91,42 @@ public final class CorpusReader {
      */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
         return new CorpusReader(options).fileOrFolder(path);
+    }
+
+    /**
+     * Reads several files or folders and {@linkplain #join joins} them. Their formats may differ.
+     *
+     * @param paths the files or folders
+     * @param options how to read each of them
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     */
+    public static Corpus read(List<Path> paths, CorpusOptions options) throws IOException {
+        List<Corpus> parts = new ArrayList<>();
+        for (Path path : paths) {
+            parts.add(read(path, options));
+        }
+        return join(parts);
+    }
+
+    /**
+     * Joins the data of several files, which must all have standalone texts or all have articles. Rows of different files
+     * never form one article or group, and an article whose ID is taken gets a suffix such as {@code #2}. If a later file has
+     * another label for the same text, that replaces the earlier one, with a warning.
+     *
+     * @param parts the data of each file
+     * @return all rows, in the order given
+     * @throws IllegalArgumentException if the list is empty
+     */
+    public static Corpus join(List<Corpus> parts) {
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        Notices notices = new Notices();
+        Corpus all = spelled(JoinedFiles.concatenate(parts), notices);
+        List<Example> rows = all.counted();
+        Set<Integer> overruled = JoinedFiles.overruled(all, i -> rows.get(i).label(), notices);
+        return JoinedFiles.without(all, overruled).withFurtherNotices(notices);
     }
 
     /**
@@ -181,9 +218,7 @@ public final class CorpusReader {
         if (kind == LabelledRows.Kind.MULTI_LABEL) {
             return corpus.withNotices(notices);
         }
-        Corpus spelled = corpus.spelled(
-                LabelSpellings.commonest(corpus.counted().stream().map(Example::label)), notices);
-        reportSimilarLabels(spelled.counted(), file);
+        Corpus spelled = spelled(corpus, notices);
         if (plain) { // the label of a paragraph may rightly depend on its article
             reportConflicts(spelled.counted(), file);
         }
@@ -214,11 +249,15 @@ public final class CorpusReader {
         }
     }
 
-    private void reportSimilarLabels(List<Example> rows, String file) {
-        SimilarLabels similar = new SimilarLabels(rows.stream().map(Example::label));
-        for (Example row : rows) {
-            similar.warning(row.label()).ifPresent(warning -> notices.add(warning, file + ":" + row.line()));
+    /** Gives each label one spelling, and reports those that may be misspelled. */
+    private static Corpus spelled(Corpus corpus, Notices notices) {
+        Corpus spelled = corpus.spelled(
+                LabelSpellings.commonest(corpus.counted().stream().map(Example::label)), notices);
+        SimilarLabels similar = new SimilarLabels(spelled.counted().stream().map(Example::label));
+        for (Example row : spelled.counted()) {
+            similar.warning(row.label()).ifPresent(warning -> notices.add(warning, corpus.placeOf(row)));
         }
+        return spelled;
     }
 
     private Corpus classFolders(Path folder) throws IOException {

@@ -35,13 +35,15 @@ public final class MultiLabelCorpus {
 
     private final Corpus texts;
     private final CsvColumns columns;
+    private final String separator;
     private final List<Example> rows;
     private final List<List<String>> labelSets;
     private final List<String> labels;
 
-    private MultiLabelCorpus(Corpus texts, CsvColumns columns, List<List<String>> labelSets) {
+    private MultiLabelCorpus(Corpus texts, CsvColumns columns, String separator, List<List<String>> labelSets) {
         this.texts = texts;
         this.columns = columns;
+        this.separator = separator;
         this.rows = texts.counted();
         this.labelSets = labelSets;
         Set<String> distinct = new HashSet<>();
@@ -93,6 +95,34 @@ public final class MultiLabelCorpus {
         return of(reader.file(name, file), options.columns(), separator, reader.notices());
     }
 
+    /**
+     * Joins the data of several files, as {@link CorpusReader#join} does. The labels that a later file has for a text replace
+     * all of its earlier ones. The columns and the separator are those of the first file.
+     *
+     * @param parts the data of each file
+     * @return all texts, in the order given
+     * @throws IllegalArgumentException if the list is empty
+     */
+    public static MultiLabelCorpus join(List<MultiLabelCorpus> parts) {
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        Corpus texts =
+                JoinedFiles.concatenate(parts.stream().map(part -> part.texts).toList());
+        List<List<String>> written =
+                parts.stream().flatMap(part -> part.labelSets.stream()).toList();
+        MultiLabelCorpus first = parts.getFirst();
+        Notices notices = new Notices();
+        MultiLabelCorpus all = new MultiLabelCorpus(texts, first.columns, first.separator, written).spelled(notices);
+        Set<Integer> overruled = JoinedFiles.overruled(texts, i -> String.join(all.separator, all.labels(i)), notices);
+        List<List<String>> kept = IntStream.range(0, all.size())
+                .filter(i -> !overruled.contains(i))
+                .mapToObj(all::labels)
+                .toList();
+        return new MultiLabelCorpus(
+                JoinedFiles.without(texts, overruled).withFurtherNotices(notices), all.columns, all.separator, kept);
+    }
+
     private static MultiLabelCorpus of(Corpus texts, CsvColumns columns, String separator, Notices notices) {
         if (separator.isEmpty()) {
             throw new IllegalArgumentException("the label separator is empty");
@@ -103,11 +133,17 @@ public final class MultiLabelCorpus {
                 .map(row ->
                         byCell.computeIfAbsent(row.label(), cell -> List.copyOf(SeveralLabels.split(cell, separator))))
                 .toList();
-        MultiLabelCorpus corpus = new MultiLabelCorpus(texts, columns, written);
+        MultiLabelCorpus corpus = new MultiLabelCorpus(texts, columns, separator, written);
         corpus.checkCells(notices);
-        MultiLabelCorpus spelled = corpus.spelled(LabelSpellings.commonest(corpus.occurrences()), notices);
+        MultiLabelCorpus spelled = corpus.spelled(notices);
+        return new MultiLabelCorpus(texts.withNotices(notices), columns, separator, spelled.labelSets);
+    }
+
+    /** Gives each label one spelling, and reports those that may be misspelled. */
+    private MultiLabelCorpus spelled(Notices notices) {
+        MultiLabelCorpus spelled = spelled(LabelSpellings.commonest(occurrences()), notices);
         spelled.reportSimilarLabels(notices);
-        return new MultiLabelCorpus(texts.withNotices(notices), columns, spelled.labelSets);
+        return spelled;
     }
 
     private void reportSimilarLabels(Notices notices) {
@@ -186,7 +222,7 @@ public final class MultiLabelCorpus {
             }
             spelled.add(List.copyOf(set));
         }
-        return new MultiLabelCorpus(texts, columns, List.copyOf(spelled));
+        return new MultiLabelCorpus(texts, columns, separator, List.copyOf(spelled));
     }
 
     /**
@@ -200,7 +236,7 @@ public final class MultiLabelCorpus {
                 .filter(i -> !ids.contains(rows.get(i).article().id()))
                 .mapToObj(labelSets::get)
                 .toList();
-        return new MultiLabelCorpus(texts.without(ids), columns, others);
+        return new MultiLabelCorpus(texts.without(ids), columns, separator, others);
     }
 
     /** Returns each label once per text that has it. */
@@ -209,7 +245,7 @@ public final class MultiLabelCorpus {
     }
 
     private String place(Example row) {
-        return texts.file() + ":" + row.line();
+        return texts.placeOf(row);
     }
 
     /**
@@ -225,6 +261,11 @@ public final class MultiLabelCorpus {
     /** {@return the columns that were requested} */
     public CsvColumns columns() {
         return columns;
+    }
+
+    /** {@return the separator of the labels in a cell} */
+    public String separator() {
+        return separator;
     }
 
     /** {@return the number of texts that are trained on and scored} */

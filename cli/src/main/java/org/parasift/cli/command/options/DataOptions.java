@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.ReadingOptions;
@@ -32,6 +33,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.data.LabelledReader;
 import org.parasift.train.internal.wording.ReadLog;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -81,17 +83,48 @@ public final class DataOptions extends ReadingOptions {
         return readForModel(console, data, Map.of());
     }
 
+    /** Reads a folder, or reports a missing file. */
+    private interface FolderReader<T> {
+        T read(Path folder, CorpusOptions options) throws IOException;
+    }
+
     /** Reads data that can be trained on, with one label per row. May change the {@linkplain #columns() columns}. */
-    public Corpus readForTraining(Console console, Path data) throws IOException {
-        Optional<LabelledInput> input = input(console, data, false);
-        if (input.isEmpty()) {
-            return CorpusChecks.trainableOrCorrecting(read(console, data));
-        }
-        Corpus corpus =
-                input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
-        select(input.get().columns());
+    public Corpus readForTraining(Console console, List<Path> data) throws IOException {
+        // A file that cannot be trained on may have been read from the wrong columns, unless it is only a part.
+        UnaryOperator<Corpus> check = data.size() == 1 ? whole -> trainable(console, whole) : part -> part;
+        List<Corpus> parts = readEach(
+                console,
+                data,
+                false,
+                (in, name, options) -> check.apply(CorpusReader.read(in, name, options)),
+                CorpusReader::read);
+        Corpus corpus = trainable(console, CorpusReader.join(parts));
         report(console, corpus);
         return corpus;
+    }
+
+    /** Reads each file or folder, and selects the columns of the first. */
+    private <T> List<T> readEach(
+            Console console,
+            List<Path> data,
+            boolean multiLabel,
+            LabelledReader.Parser<T> parser,
+            FolderReader<T> folders)
+            throws IOException {
+        List<T> parts = new ArrayList<>();
+        for (Path path : data) {
+            LabelledInput input = input(console, path, multiLabel).orElse(null);
+            if (input == null) {
+                parts.add(folders.read(path, options(path)));
+            } else if (parts.isEmpty()) {
+                parts.add(input.read(parser));
+                select(input.columns());
+            } else {
+                input.asFurtherFile();
+                parts.add(input.read(parser));
+            }
+        }
+        return parts;
     }
 
     private static Corpus trainable(Console console, Corpus corpus) {
@@ -115,8 +148,15 @@ public final class DataOptions extends ReadingOptions {
     }
 
     /** Reads texts with any number of labels each for training. May change the {@linkplain #columns() columns}. */
-    public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator) throws IOException {
-        return readMultiLabel(console, data, separator, Optional.empty());
+    public MultiLabelCorpus readMultiLabel(Console console, List<Path> data, String separator) throws IOException {
+        MultiLabelCorpus corpus = MultiLabelCorpus.join(readEach(
+                console,
+                data,
+                true,
+                (in, name, options) -> MultiLabelCorpus.read(in, name, options, separator),
+                (folder, options) -> MultiLabelCorpus.read(folder, options, separator)));
+        report(console, corpus.texts());
+        return corpus;
     }
 
     /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */

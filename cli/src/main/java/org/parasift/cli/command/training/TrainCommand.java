@@ -57,6 +57,7 @@ import picocli.CommandLine.Parameters;
                   parasift train
                   parasift train paragraphs.csv -o paragraphs.psm
                   parasift train topics.csv --label-column topic -o topics.psm
+                  parasift train topics.csv new-labels.jsonl -o topics.psm
                   parasift train articles.csv -o articles.psm --report articles.html
                   parasift train paragraphs.csv --drop-label junk -o cleaner.psm
                   parasift train corrections.csv -m articles.psm -o corrected.psm
@@ -72,10 +73,11 @@ public final class TrainCommand extends BaseCommand {
             List.of("--model", "--any-topic", "--keep-unrelated", "--topic-threshold", "--drop-threshold");
 
     @Parameters(
-            arity = "0..1",
+            arity = "0..*",
             paramLabel = "DATA",
-            description = DataOptions.DATA + " Default: the sample articles in seeds/.")
-    private @Nullable Path data;
+            description = DataOptions.DATA + " Several are joined, and a later one corrects the labels of the same"
+                    + " texts. Default: the sample articles in seeds/.")
+    private List<Path> data = List.of();
 
     @Option(
             names = {"-o", "--output"},
@@ -157,7 +159,8 @@ public final class TrainCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         refuse("--templates", "does not apply to training; pass it to clean or evaluate with the trained model");
-        Path from = data == null ? Seeds.folder(console) : data;
+        List<Path> from = data.isEmpty() ? List.of(Seeds.folder(console)) : data;
+        check(from.stream().filter(OptionValues::isDash).count() < 2, "standard input can be read only once");
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
@@ -202,7 +205,7 @@ public final class TrainCommand extends BaseCommand {
     }
 
     private void checkMultiLabel() {
-        check(data != null, "--multi-label requires DATA");
+        check(!data.isEmpty(), "--multi-label requires DATA");
         Optional<String> conflict = given(MultiLabelTraining.CONFLICTS);
         check(conflict.isEmpty(), conflict.orElse("") + " cannot be combined with --multi-label");
         check(
@@ -234,7 +237,7 @@ public final class TrainCommand extends BaseCommand {
         return output != null ? output : TrainingText.near(console.root().resolve("model/parasift.psm"));
     }
 
-    private void train(Path from, Path to) throws IOException {
+    private void train(List<Path> from, Path to) throws IOException {
         if (!OptionValues.isDash(to)) {
             train(from, to, true, checkOutput(to));
             return;
@@ -258,7 +261,7 @@ public final class TrainCommand extends BaseCommand {
         return isNamed ? UnnamedModel.NONE : UnnamedModel.text(to);
     }
 
-    private void train(Path from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
+    private void train(List<Path> from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
         Findings findings = new Findings();
         Outcome outcome;
         try (ProgressBar bar = new ProgressBar(console, false)) {
@@ -269,9 +272,10 @@ public final class TrainCommand extends BaseCommand {
             bar.restart(); // the time of encoding says nothing about the time that is left
             outcome = Routes.select(labelled, options).train(new Watch(bar, report.isWanted() ? findings : null));
         }
+        Path name = Path.of(outcome.corpus().name());
         if (!anyway && outcome.objection().isPresent()) {
             if (outcome instanceof Outcome.FineTuning run) {
-                String summary = TrainingText.unsaved(run, from);
+                String summary = TrainingText.unsaved(run, name);
                 console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
             }
             console.complain(
@@ -279,13 +283,13 @@ public final class TrainCommand extends BaseCommand {
             exitCode = ExitCode.BAD_INPUT;
             return;
         }
-        List<String> reading = columns.forFilesLike(from, !outcome.corpus().standalone());
+        List<String> reading = columns.forFilesLike(from.getFirst(), !outcome.corpus().standalone());
         TrainingOutput files = outcome.save(to, console.readers());
         switch (outcome) {
             case Outcome.MultiLabel run -> multiLabel.print(console, run, files, encoder, reading, toFile);
-            case Outcome.Tribuo run -> TribuoTraining.print(console, run, files, from);
+            case Outcome.Tribuo run -> TribuoTraining.print(console, run, files, name);
             case Outcome.CorrectedFilter run -> {
-                String summary = TrainingText.of(run, files, from, toFile);
+                String summary = TrainingText.of(run, files, name, toFile);
                 console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
                 if (report.isWanted()) {
                     console.complain(
@@ -293,8 +297,8 @@ public final class TrainCommand extends BaseCommand {
                 }
             }
             case Outcome.SingleLabel run -> {
-                finish(new SavedModel(run, files, from, toFile), reading, findings);
-                if (data == null && toFile) {
+                finish(new SavedModel(run, files, name, toFile), reading, findings);
+                if (data.isEmpty() && toFile) {
                     console.describe(
                             "try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
                 }
@@ -302,7 +306,7 @@ public final class TrainCommand extends BaseCommand {
         }
     }
 
-    private TrainingData read(Path from) throws IOException {
+    private TrainingData read(List<Path> from) throws IOException {
         if (multiLabel.isSelected()) {
             return TrainingData.of(columns.readMultiLabel(console, from, multiLabel.separator()));
         }

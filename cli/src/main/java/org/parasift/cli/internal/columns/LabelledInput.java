@@ -24,6 +24,7 @@ import org.parasift.io.internal.files.InputFiles;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CommandLineMessage;
+import org.parasift.train.internal.data.FurtherColumns;
 import org.parasift.train.internal.data.LabelledReader;
 import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
@@ -76,6 +77,13 @@ public final class LabelledInput {
     public void forModel(Map<String, String> modelManifest) {
         training = false;
         manifest = modelManifest;
+    }
+
+    /** Reads a file after the first of a run. It may have the default names instead of that file's columns. */
+    public void asFurtherFile() {
+        Set<Field> given =
+                columns().keySet().stream().filter(CommandColumns.given(command)).collect(Collectors.toSet());
+        options = FurtherColumns.of(source, options, given, console::complain);
     }
 
     /** Returns the columns in use, which {@link #read} may change. */

@@ -68,7 +68,7 @@ public final class CorpusChecks {
         for (Example row : corpus.counted()) {
             if (!names.contains(row.label())) {
                 throw new InputException(
-                        corpus.file(),
+                        corpus.fileOf(row),
                         row.line(),
                         "label " + quote(row.label()),
                         "a label of " + model + ": " + String.join(", ", known) + consequence);
@@ -112,7 +112,7 @@ public final class CorpusChecks {
         for (Example row : corpus.counted()) {
             if (combined.contains(row.label())) {
                 throw new InputException(
-                        corpus.file(),
+                        corpus.fileOf(row),
                         row.line(),
                         "several labels for one text, " + quote(row.label()),
                         "one label; to allow several, train with --multi-label");

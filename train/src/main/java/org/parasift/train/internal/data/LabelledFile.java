@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.document.ReadSettings;
@@ -20,7 +21,7 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.wording.ReadLog;
 
 /**
- * A file or folder of labelled data, read as {@code parasift train} reads it without options. Reading throws {@link
+ * Files or folders of labelled data, read as {@code parasift train} reads them without options. Reading throws {@link
  * InputException} if the data is invalid, and names the candidates if the columns are unclear.
  *
  * @param columns the columns that were read, for the model's manifest
@@ -36,48 +37,71 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
         notes = List.copyOf(notes);
     }
 
+    /** Reads a folder. */
+    private interface FolderReader<T> {
+        T read(Path folder) throws IOException;
+    }
+
     /** Reads data that can be trained on, with one label per row. */
-    public static LabelledFile<Corpus> read(Path data) throws IOException {
-        LabelledFile<Corpus> read = isFile(data)
-                ? readFile(
-                        data,
-                        (in, name, options) -> CorpusChecks.trainableOrCorrecting(CorpusReader.read(in, name, options)))
-                : new LabelledFile<>(
-                        CorpusChecks.trainableOrCorrecting(CorpusReader.read(data, DEFAULTS)),
-                        CsvColumns.USUAL,
-                        List.of());
-        return read.withNotesOn(read.corpus);
+    public static LabelledFile<Corpus> read(List<Path> data) throws IOException {
+        // A file that cannot be trained on may have been read from the wrong columns, unless it is only a part.
+        UnaryOperator<Corpus> check = data.size() == 1 ? CorpusChecks::trainableOrCorrecting : part -> part;
+        LabelledFile<List<Corpus>> parts = readEach(
+                data,
+                (in, name, options) -> check.apply(CorpusReader.read(in, name, options)),
+                folder -> CorpusReader.read(folder, DEFAULTS));
+        Corpus corpus = CorpusChecks.trainableOrCorrecting(CorpusReader.join(parts.corpus));
+        return new LabelledFile<>(corpus, parts.columns, parts.notes).withNotesOn(corpus);
     }
 
     /** Reads texts with any number of labels each. */
-    public static LabelledFile<MultiLabelCorpus> readMultiLabel(Path data) throws IOException {
+    public static LabelledFile<MultiLabelCorpus> readMultiLabel(List<Path> data) throws IOException {
         String separator = MultiLabelCorpus.SEPARATOR;
-        LabelledFile<MultiLabelCorpus> read = isFile(data)
-                ? readFile(data, (in, name, options) -> MultiLabelCorpus.read(in, name, options, separator))
-                : new LabelledFile<>(MultiLabelCorpus.read(data, DEFAULTS, separator), CsvColumns.USUAL, List.of());
-        return read.withNotesOn(read.corpus.texts());
+        LabelledFile<List<MultiLabelCorpus>> parts = readEach(
+                data,
+                (in, name, options) -> MultiLabelCorpus.read(in, name, options, separator),
+                folder -> MultiLabelCorpus.read(folder, DEFAULTS, separator));
+        MultiLabelCorpus corpus = MultiLabelCorpus.join(parts.corpus);
+        return new LabelledFile<>(corpus, parts.columns, parts.notes).withNotesOn(corpus.texts());
     }
 
-    private static boolean isFile(Path data) {
-        return Files.isRegularFile(data) && Files.isReadable(data);
-    }
-
-    private static <T> LabelledFile<T> readFile(Path data, LabelledReader.Parser<T> parser) throws IOException {
-        TableSource source = new TableSource(
-                data.toString(),
-                () -> Files.newInputStream(data),
-                DEFAULTS.encoding(),
-                DEFAULTS.isJson(),
-                DEFAULTS.largestRecord());
-        ColumnRequest request = new ColumnRequest(TrainingColumns.byField(CsvColumns.USUAL), Set.of(), Map.of(), false);
+    /** Reads each file or folder. The columns are those of the first. */
+    private static <T> LabelledFile<List<T>> readEach(
+            List<Path> data, LabelledReader.Parser<T> parser, FolderReader<T> folders) throws IOException {
+        List<T> parts = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        LabelledReader reader = new LabelledReader(source, DEFAULTS, request, true, notes::add);
+        CorpusOptions first = DEFAULTS;
+        for (Path path : data) {
+            if (Files.isRegularFile(path) && Files.isReadable(path)) {
+                LabelledReader reader = reader(path, first, notes);
+                parts.add(read(reader, path, parser));
+                first = parts.size() == 1 ? reader.options() : first;
+            } else {
+                parts.add(folders.read(path));
+            }
+        }
+        return new LabelledFile<>(parts, first.columns(), notes);
+    }
+
+    private static LabelledReader reader(Path file, CorpusOptions first, List<String> notes) {
+        TableSource source = new TableSource(
+                file.toString(),
+                () -> Files.newInputStream(file),
+                first.encoding(),
+                first.isJson(),
+                first.largestRecord());
+        CorpusOptions options = FurtherColumns.of(source, first, Set.of(), notes::add);
+        ColumnRequest request =
+                new ColumnRequest(TrainingColumns.byField(options.columns()), Set.of(), Map.of(), false);
+        return new LabelledReader(source, options, request, true, notes::add);
+    }
+
+    private static <T> T read(LabelledReader reader, Path file, LabelledReader.Parser<T> parser) throws IOException {
         try {
-            T corpus = reader.read(parser);
-            return new LabelledFile<>(corpus, reader.options().columns(), notes);
+            return reader.read(parser);
         } catch (InputException failure) {
             throw reader.question()
-                    .map(guess -> new InputException(source.name(), 0, guess.finding(), guess.candidates(), failure))
+                    .map(guess -> new InputException(file.toString(), 0, guess.finding(), guess.candidates(), failure))
                     .orElse(failure);
         }
     }

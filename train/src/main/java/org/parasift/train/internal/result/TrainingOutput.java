@@ -111,9 +111,9 @@ public record TrainingOutput(Path model, Path manifest, Path metrics) {
         return json;
     }
 
-    /** Returns who can read the file or folder of a corpus. A name that is no file, as for a list, restricts nothing. */
+    /** Returns who can read the files or folders of a corpus. A name that is no file, as for a list, restricts nothing. */
     public static InputPermissions readersOf(Corpus corpus) throws IOException {
-        return InputPermissions.of(List.of(corpus.file()));
+        return InputPermissions.of(corpus.files());
     }
 
     public List<Path> all() {

@@ -37,6 +37,22 @@ public final class ReadLog extends AbstractList<String> {
         return warnings instanceof ReadLog log ? log : new ReadLog(warnings, warnings, Map.of(), Optional.empty());
     }
 
+    /** Puts the warnings of several corpora one after another, without repeating any. */
+    public static ReadLog join(List<List<String>> warnings) {
+        Map<String, String> inJavaByLine = new LinkedHashMap<>();
+        Map<String, Long> skipped = new LinkedHashMap<>();
+        Optional<String> charset = Optional.empty();
+        for (List<String> own : warnings) {
+            ReadLog log = of(own);
+            for (int i = 0; i < log.size(); i++) {
+                inJavaByLine.put(log.lines.get(i), log.get(i));
+            }
+            log.skipped.forEach((cause, count) -> skipped.merge(cause, count, Long::sum));
+            charset = charset.or(log::namedCharset);
+        }
+        return new ReadLog(List.copyOf(inJavaByLine.keySet()), List.copyOf(inJavaByLine.values()), skipped, charset);
+    }
+
     /** Returns the warnings with the options of the command line. */
     public List<String> lines() {
         return lines;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ class LabelledFileTest {
             text,quote,frame  | ROW,TEXT,LABEL  | quote    | frame | 1
             """)
     void theColumnsThatFitAreRead(String header, String row, String text, String label, int notes) throws IOException {
-        LabelledFile<Corpus> file = LabelledFile.read(write(header, row));
+        LabelledFile<Corpus> file = LabelledFile.read(List.of(write(header, row)));
         assertThat(file.columns()).isEqualTo(CsvColumns.USUAL.withText(text).withLabel(label));
         assertThat(file.corpus().examples().get(0).text()).isEqualTo("Talks resume on day 0");
         assertThat(file.corpus().labels()).containsExactly("a", "b");
@@ -44,7 +45,7 @@ class LabelledFileTest {
             """)
     void otherwiseTheErrorNamesTheCandidates(String header, String row, String message) throws IOException {
         Path file = write(header, row);
-        assertThatThrownBy(() -> LabelledFile.read(file))
+        assertThatThrownBy(() -> LabelledFile.read(List.of(file)))
                 .isInstanceOf(InputException.class)
                 .hasMessage(file + ": " + message);
     }
@@ -52,7 +53,7 @@ class LabelledFileTest {
     @Test
     void multiLabelDataKnowsItsColumns() throws IOException {
         LabelledFile<MultiLabelCorpus> file =
-                LabelledFile.readMultiLabel(write("story,quote,label", "ROW,TEXT,LABEL;c"));
+                LabelledFile.readMultiLabel(List.of(write("story,quote,label", "ROW,TEXT,LABEL;c")));
         assertThat(file.corpus().labels(0)).containsExactly("a", "c");
         assertThat(file.corpus().columns()).isEqualTo(file.columns()).isEqualTo(CsvColumns.USUAL.withText("quote"));
     }
