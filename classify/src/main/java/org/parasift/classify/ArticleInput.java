@@ -1,4 +1,5 @@
 package org.parasift.classify;
+import java.util.Map;
 
 import org.parasift.text.Article;
 
@@ -11,7 +12,7 @@ import org.parasift.text.Article;
  * List<Verdict> verdicts = classifier.classify(new Row(article, title, url));
  * }</pre>
  *
- * <p>The title and the site are requested only if the model uses them. A {@link WebPage} is an input that also has markup.
+ * <p>The title, the site and the columns are requested only if the model uses them. A {@link WebPage} is an input that also has markup.
  */
 public interface ArticleInput {
     /** {@return the text and its paragraphs} */
@@ -25,5 +26,10 @@ public interface ArticleInput {
     /** {@return the site's name or the article's URL, which selects the site templates, or an empty string} */
     default String site() {
         return "";
+    }
+
+    /** {@return the other cells of the text's row by name, among which must be the feature columns of the model} */
+    default Map<String, String> columns() {
+        return Map.of();
     }
 }

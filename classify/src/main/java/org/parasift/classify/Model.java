@@ -31,6 +31,9 @@ public abstract class Model {
     /** {@return the model's features in the syntax of a recipe; a network uses them only for fine-tuning} */
     public abstract String recipeText();
 
+    /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
+    public abstract List<String> featureColumns();
+
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();
 

@@ -1,4 +1,6 @@
 package org.parasift.classify;
+import java.util.function.Supplier;
+import java.util.Map;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,6 +103,30 @@ public final class MultiLabelClassifier {
     }
 
     /**
+     * Predicts the labels of a text together with the other cells of its row, as a model with {@linkplain
+     * MultiLabelModel#featureColumns() feature columns} requires.
+     *
+     * @param text the whole text, as for {@link #predict(String)}
+     * @param columns the cells by column name; a blank one is a missing value, and other columns are ignored
+     * @return the labels that apply, and the probabilities of all labels
+     * @throws IllegalArgumentException if a feature column is missing
+     */
+    public MultiLabelPrediction predict(String text, Map<String, String> columns) {
+        return new MultiLabelPrediction(model, model.scores(HtmlStrings.text(text), () -> columns));
+    }
+
+    /**
+     * Predicts the labels of the whole text of an article, given its columns. Any tags in it are ordinary text.
+     *
+     * @param input the article
+     * @return the labels that apply, and the probabilities of all labels
+     * @throws IllegalArgumentException if a feature column is missing
+     */
+    public MultiLabelPrediction predict(ArticleInput input) {
+        return new MultiLabelPrediction(model, model.scores(input.article().text(), input::columns));
+    }
+
+    /**
      * Predicts the labels of several texts, each as {@link #predict(String)} does. It works on several at once, in the
      * common fork-join pool, if they have over a million characters in total or the model has a sentence encoder.
      *
@@ -121,7 +147,20 @@ public final class MultiLabelClassifier {
      * @throws IllegalArgumentException if the model has no such label, or the text is HTML and {@code parasift-io} is absent
      */
     public List<Reason> explain(String text, String label) {
-        return reasons(HtmlStrings.text(text), label);
+        return explain(text, Map.of(), label);
+    }
+
+    /**
+     * Explains the probability that {@link #predict(String, Map)} gives one label.
+     *
+     * @param text the whole text
+     * @param columns the cells by column name
+     * @param label the label
+     * @return the contributions, as for {@link #explain(String, String)}
+     * @throws IllegalArgumentException if the model has no such label, or a feature column is missing
+     */
+    public List<Reason> explain(String text, Map<String, String> columns, String label) {
+        return reasons(HtmlStrings.text(text), () -> columns, label);
     }
 
     /**
@@ -133,11 +172,23 @@ public final class MultiLabelClassifier {
      * @throws IllegalArgumentException if the model has no such label
      */
     public List<Reason> explain(Article article, String label) {
-        return reasons(article.text(), label);
+        return reasons(article.text(), Map::of, label);
     }
 
-    private List<Reason> reasons(String text, String label) {
-        return List.copyOf(model.reasons(text, LabelList.indexOf(label, model.labels())));
+    /**
+     * Explains the probability that {@link #predict(ArticleInput)} gives one label.
+     *
+     * @param input the article
+     * @param label the label
+     * @return the contributions, as for {@link #explain(String, String)}
+     * @throws IllegalArgumentException if the model has no such label, or a feature column is missing
+     */
+    public List<Reason> explain(ArticleInput input, String label) {
+        return reasons(input.article().text(), input::columns, label);
+    }
+
+    private List<Reason> reasons(String text, Supplier<Map<String, String>> columns, String label) {
+        return List.copyOf(model.reasons(text, columns, LabelList.indexOf(label, model.labels())));
     }
 
     /**

@@ -39,6 +39,9 @@ public abstract class MultiLabelModel {
      */
     public abstract boolean predictsAtLeastOneLabel();
 
+    /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
+    public abstract List<String> featureColumns();
+
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();
 

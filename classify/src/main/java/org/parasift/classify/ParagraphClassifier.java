@@ -1,4 +1,5 @@
 package org.parasift.classify;
+import java.util.Map;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,6 +110,19 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Classifies a single text together with the other cells of its row, as a model with {@linkplain Model#featureColumns()
+     * feature columns} requires.
+     *
+     * @param text the text, as for {@link #classifyText(String)}
+     * @param columns the cells by column name; a blank one is a missing value, and other columns are ignored
+     * @return the prediction
+     * @throws IllegalArgumentException if a feature column is missing
+     */
+    public Verdict classifyText(String text, Map<String, String> columns) {
+        return delegate.texts(columns).classify(HtmlStrings.text(text));
+    }
+
+    /**
      * Classifies the whole text of an article as {@link #classifyText(String)} does. Any tags in it are ordinary text.
      *
      * @param article the article, treated as one paragraph
@@ -119,7 +133,7 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Classifies the whole text of an article, given its title and site.
+     * Classifies the whole text of an article, given its title, site and columns.
      *
      * @param input the article, treated as one paragraph without markup
      * @return the prediction
@@ -149,6 +163,18 @@ public final class ParagraphClassifier {
      */
     public Explanation explainText(String text) {
         return delegate.texts().explain(HtmlStrings.text(text));
+    }
+
+    /**
+     * Explains the prediction of {@link #classifyText(String, Map)}.
+     *
+     * @param text the text, treated as one paragraph
+     * @param columns the cells by column name
+     * @return the prediction and the contributions to its score
+     * @throws IllegalArgumentException if a feature column is missing
+     */
+    public Explanation explainText(String text, Map<String, String> columns) {
+        return delegate.texts(columns).explain(HtmlStrings.text(text));
     }
 
     /**

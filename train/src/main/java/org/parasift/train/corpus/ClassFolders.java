@@ -1,4 +1,5 @@
 package org.parasift.train.corpus;
+import java.util.Map;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +132,7 @@ final class ClassFolders {
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
             Example.Metadata origin =
-                    Example.Metadata.NONE.ofRow(file.toString(), converted.equals(written) ? "" : written);
+                    Example.Metadata.NONE.ofRow(file.toString(), converted.equals(written) ? "" : written, Map.of());
             rows.add(new Row(0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, "", origin));
         }
     }

@@ -155,6 +155,9 @@ public final class CorpusReader {
         if (!Files.isDirectory(path)) {
             return file(path.toString(), DataFile.open(path));
         }
+        if (!options.columns().features().isEmpty()) {
+            throw new InputException(path.toString(), 0, "a folder", "a table or JSON, to read feature columns from");
+        }
         return ClassFolders.matches(path) ? classFolders(path) : folder(path);
     }
 
@@ -239,7 +242,7 @@ public final class CorpusReader {
         Map<String, Example> firstByText = HashMap.newHashMap(rows.size());
         for (Example row : rows) {
             Example first = firstByText.putIfAbsent(row.text(), row);
-            if (first != null && !first.label().equals(row.label())) {
+            if (first != null && !first.label().equals(row.label()) && first.metadata().columns().equals(row.metadata().columns())) {
                 String labels = quote(row.label()) + " but " + quote(first.label());
                 String place = row.line() > 0
                         ? file + ":" + row.line() + " (" + labels + " in line " + first.line() + ")"

@@ -1,4 +1,6 @@
 package org.parasift.train.corpus;
+import java.util.LinkedHashSet;
+import java.util.List;
 
 /**
  * The names of the columns to read. The label and text columns are required, as is any column with a non-default name.
@@ -10,12 +12,56 @@ package org.parasift.train.corpus;
  * @param kind a finer class, for which recall is reported
  * @param sure {@code yes}, {@code mixed} or {@code no}; rows with {@code no} are not trained on or scored
  * @param site the site of the article
+ * @param features the further columns that a model learns from; see {@link #withFeatures}
  */
 public record CsvColumns(
-        String article, String paragraph, String label, String text, String kind, String sure, String site) {
+        String article, String paragraph, String label, String text, String kind, String sure, String site, List<String> features) {
     /** The default names, which are those of the components. */
     public static final CsvColumns USUAL =
             new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "site");
+
+    /**
+     * Copies the feature columns, each once.
+     *
+     * @param article the article ID
+     * @param paragraph the paragraph number
+     * @param label the label
+     * @param text the text
+     * @param kind a finer class
+     * @param sure the label's certainty
+     * @param site the site of the article
+     * @param features the feature columns
+     */
+    public CsvColumns {
+        features = List.copyOf(new LinkedHashSet<>(features));
+    }
+
+    /**
+     * Names the columns of data without feature columns.
+     *
+     * @param article the article ID
+     * @param paragraph the paragraph number
+     * @param label the label
+     * @param text the text
+     * @param kind a finer class
+     * @param sure the label's certainty
+     * @param site the site of the article
+     */
+    public CsvColumns(
+            String article, String paragraph, String label, String text, String kind, String sure, String site) {
+        this(article, paragraph, label, text, kind, sure, site, List.of());
+    }
+
+    /**
+     * Selects columns of text, categories or numbers that a model learns from together with the text. Every row is then a
+     * text of its own. To evaluate such a model, pass its {@code featureColumns()}.
+     *
+     * @param names their names
+     * @return a copy
+     */
+    public CsvColumns withFeatures(List<String> names) {
+        return new CsvColumns(article, paragraph, label, text, kind, sure, site, names);
+    }
 
     /**
      * Selects another text column.
@@ -24,7 +70,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withText(String name) {
-        return new CsvColumns(article, paragraph, label, name, kind, sure, site);
+        return new CsvColumns(article, paragraph, label, name, kind, sure, site, features);
     }
 
     /**
@@ -34,7 +80,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withLabel(String name) {
-        return new CsvColumns(article, paragraph, name, text, kind, sure, site);
+        return new CsvColumns(article, paragraph, name, text, kind, sure, site, features);
     }
 
     /**
@@ -44,7 +90,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withArticle(String name) {
-        return new CsvColumns(name, paragraph, label, text, kind, sure, site);
+        return new CsvColumns(name, paragraph, label, text, kind, sure, site, features);
     }
 
     /**
@@ -54,7 +100,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withParagraph(String name) {
-        return new CsvColumns(article, name, label, text, kind, sure, site);
+        return new CsvColumns(article, name, label, text, kind, sure, site, features);
     }
 
     /**
@@ -64,7 +110,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withKind(String name) {
-        return new CsvColumns(article, paragraph, label, text, name, sure, site);
+        return new CsvColumns(article, paragraph, label, text, name, sure, site, features);
     }
 
     /**
@@ -74,7 +120,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withSure(String name) {
-        return new CsvColumns(article, paragraph, label, text, kind, name, site);
+        return new CsvColumns(article, paragraph, label, text, kind, name, site, features);
     }
 
     /**
@@ -84,6 +130,6 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withSite(String name) {
-        return new CsvColumns(article, paragraph, label, text, kind, sure, name);
+        return new CsvColumns(article, paragraph, label, text, kind, sure, name, features);
     }
 }

@@ -46,9 +46,10 @@ public record Example(
      * @param file the file that contains the row if the corpus joins several, and otherwise an empty string
      * @param written the text as the file has it if reading converted its HTML or trimmed its cell, and otherwise an
      *     empty string
-     */
-    public record Metadata(
-            String title, String site, boolean accepted, String group, String id, String file, String written) {
+     * @param columns the cells of the {@linkplain CsvColumns#features() feature columns}, by name
+ */
+ public record Metadata(
+            String title, String site, boolean accepted, String group, String id, String file, String written, Map<String, String> columns) {
         /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
@@ -82,7 +83,7 @@ public record Example(
          * @param group the name of the row's group, or an empty string
          */
         public Metadata(String title, String site, boolean accepted, String group) {
-            this(title, site, accepted, group, "", "", "");
+            this(title, site, accepted, group, "", "", "", Map.of());
         }
 
         /**
@@ -92,18 +93,18 @@ public record Example(
          * @return the copy
          */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group, id, file, written);
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group, id, file, written, columns);
         }
 
         /** Returns a copy for a row of another file or group. */
         Metadata inFile(String otherFile, String otherGroup) {
-            return new Metadata(title, site, accepted, otherGroup, id, otherFile, written);
+            return new Metadata(title, site, accepted, otherGroup, id, otherFile, written, columns);
         }
 
-        /** Returns a copy with another {@link #id} and {@link #written} text. */
-        Metadata ofRow(String rowId, String writtenText) {
-            boolean same = id.equals(rowId) && written.equals(writtenText);
-            return same ? this : new Metadata(title, site, accepted, group, rowId, file, writtenText);
+        /** Returns a copy with another {@link #id}, {@link #written} text and {@link #columns}. */
+        Metadata ofRow(String rowId, String writtenText, Map<String, String> cells) {
+            boolean same = id.equals(rowId) && written.equals(writtenText) && columns.equals(cells);
+            return same ? this : new Metadata(title, site, accepted, group, rowId, file, writtenText, cells);
         }
     }
 
@@ -157,9 +158,9 @@ public record Example(
         return new Example(Article.of(id, List.of(text)), 0, label, "", Sure.YES, site, 0);
     }
 
-    /** {@return the article with its site and title, as cleaning passes them to a classifier} */
+    /** {@return the article with its site, title and feature columns, as cleaning passes them to a classifier} */
     public ArticleInput input() {
-        return ArticleContext.of(article).withSite(templateSiteSupplier()).withTitle(metadata::title);
+        return ArticleContext.of(article).withSite(templateSiteSupplier()).withTitle(metadata::title).withColumns(metadata::columns);
     }
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */

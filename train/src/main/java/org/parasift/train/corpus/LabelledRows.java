@@ -70,6 +70,7 @@ final class LabelledRows {
     private final CorpusOptions options;
     private final CsvColumns columns;
     private final Kind kind;
+ private final FeatureCells features;
     final Notices notices = new Notices();
 
     /** The rows, by article and paragraph. */
@@ -107,6 +108,7 @@ final class LabelledRows {
         this.options = options;
         this.columns = options.columns();
         this.kind = kind;
+ this.features = new FeatureCells(columns.features());
     }
 
     /** Reads a whole file. */
@@ -142,7 +144,8 @@ final class LabelledRows {
                         ? new MalformedDataException(0, "a header without rows", "at least one")
                         : new MalformedDataException(
                                 0, "no row with text and label", "at least one; see --text-column and --label-column");
-            }
+ }
+ all.features.check();
             return all;
         } catch (MalformedDataException e) {
             throw InputException.in(file, e);
@@ -209,7 +212,7 @@ final class LabelledRows {
         naIsRegion = cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels);
         waiting.forEach(Runnable::run);
         Optional<Ambiguity> ambiguity = reader.ambiguity();
-        if (lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
+        if (features.isEmpty() && lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
             splitIntoLines(lists);
         } else if (ambiguity.isPresent()) {
             keepSeparate(ambiguity.get(), labels);
@@ -233,7 +236,7 @@ final class LabelledRows {
     /** Reads texts that share a name as separate ones, unless they may well be the paragraphs of articles to clean. */
     private void keepSeparate(Ambiguity shared, List<String> labels) {
         LabelSpellings cleaning = new LabelSpellings(CLEANING);
-        boolean teachesCleaning = labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
+        boolean teachesCleaning = features.isEmpty() && labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
         if (shared.isUnclearWhichRows() || (shared.mayBeParagraphs() && teachesCleaning)) {
             throw shared.refusal();
         }
@@ -270,6 +273,10 @@ final class LabelledRows {
     private void addArticles(List<Paragraphs> articles, BiFunction<String, DataRecord, Example.Metadata> metadata) {
         if (kind == Kind.MULTI_LABEL && !articles.isEmpty()) {
             addAsTexts(articles, metadata, "a text may have several labels");
+            return;
+        }
+        if (!features.isEmpty() && !articles.isEmpty()) {
+            addAsTexts(articles, metadata, "there are feature columns");
             return;
         }
         if (rows.isEmpty() && Paragraphs.areSample(articles)) {
@@ -390,7 +397,7 @@ final class LabelledRows {
                 kindIsLabel ? "" : record.text(Field.KIND),
                 sure,
                 record.text(Field.SITE),
-                metadata.ofRow(record.text(Field.ID), written.equals(text) ? "" : written)));
+                metadata.ofRow(record.text(Field.ID), written.equals(text) ? "" : written, features.of(record))));
         return true;
     }
 

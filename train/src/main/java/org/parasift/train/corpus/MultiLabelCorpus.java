@@ -1,4 +1,6 @@
 package org.parasift.train.corpus;
+import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.ArticleInput;
 
 import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
@@ -291,6 +293,15 @@ public final class MultiLabelCorpus {
      */
     public Article article(int index) {
         return Article.of(rows.get(index).article().id(), List.of(text(index)));
+    }
+
+    /**
+     * {@return a text with its feature columns, for a classifier}
+     *
+     * @param index the text's index
+     */
+    public ArticleInput input(int index) {
+        return ArticleContext.of(article(index)).withColumns(rows.get(index).metadata()::columns);
     }
 
     /**

@@ -91,7 +91,7 @@ public final class HeldOutPredictions {
     public static HeldOutPredictions of(MultiLabelClassifier classifier, MultiLabelCorpus data) {
         MultiLabelCorpus corpus = data.spelledLike(classifier.labels());
         return of(classifier.labels(), corpus, text -> {
-            MultiLabelPrediction prediction = classifier.predict(corpus.article(text));
+            MultiLabelPrediction prediction = classifier.predict(corpus.input(text));
             return new Predicted(prediction.labels(), prediction::probability);
         });
     }

@@ -73,7 +73,7 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
                 IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList();
         List<List<String>> predicted = IntStream.range(0, corpus.size())
                 .parallel()
-                .mapToObj(i -> classifier.predict(corpus.article(i)).labels())
+                .mapToObj(i -> classifier.predict(corpus.input(i)).labels())
                 .toList();
         return of(actual, predicted);
     }

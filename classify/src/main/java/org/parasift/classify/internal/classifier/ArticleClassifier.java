@@ -1,4 +1,8 @@
 package org.parasift.classify.internal.classifier;
+import org.parasift.features.internal.family.FeatureColumns;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.Map;
 
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
@@ -16,6 +20,7 @@ public final class ArticleClassifier {
     private final ModelImpl model;
     private final Analyzers analyzers;
     private final MarkupSetting markup;
+ private final @Nullable FeatureColumns featureColumns;
 
     /** The settings of an article without a site or a title. */
     private final ArticleSettings defaults;
@@ -25,6 +30,7 @@ public final class ArticleClassifier {
         this.analyzers = analyzers;
         this.markup = markup;
         this.defaults = defaults;
+ this.featureColumns = model.recipe().featureColumns().orElse(null);
     }
 
     /** Creates a classifier that reads the markup of pages only if the model asks for it. */
@@ -72,7 +78,7 @@ public final class ArticleClassifier {
     }
 
     private ArticleSettings settings(ArticleContext context) {
-        ArticleSettings settings = defaults;
+        ArticleSettings settings = withCells(context::columns);
         if (model.pipeline().usesSite()) {
             settings = model.templates().isEmpty()
                     ? settings.withSite(ArticleSite.parse(context.site()).get())
@@ -85,9 +91,19 @@ public final class ArticleClassifier {
         return settings.withTitle(model.pipeline().readable(title));
     }
 
-    /** Returns the scoring of single texts without a site or a title. */
+    /** Adds the cells of the model's feature columns, or throws {@code MissingColumnException}. */
+    private ArticleSettings withCells(Supplier<Map<String, String>> columns) {
+        return featureColumns == null ? defaults : defaults.withCells(featureColumns.select(columns.get()));
+    }
+
+    /** Returns the scoring of single texts without a site, a title or columns. */
     public TextScoring texts() {
-        return new TextScoring(model, analyzers, defaults);
+        return texts(Map.of());
+    }
+
+    /** Returns the scoring of a single text that has these columns. */
+    public TextScoring texts(Map<String, String> columns) {
+        return new TextScoring(model, analyzers, withCells(() -> columns));
     }
 
     /** Returns the code of a text's language, or {@code und} if it is unknown or this is not a news model. */

@@ -1,4 +1,5 @@
 package org.parasift.classify.internal.classifier;
+import java.util.Map;
 
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,7 @@ public final class ArticleContext implements ArticleInput {
     private final Supplier<String> title;
     private final Supplier<String> site;
     private final Supplier<String> templateSite;
+    private final Supplier<Map<String, String>> columns;
     private final @Nullable WebPage page;
     private final @Nullable ExportedText export;
 
@@ -31,19 +33,21 @@ public final class ArticleContext implements ArticleInput {
             Supplier<String> title,
             Supplier<String> site,
             Supplier<String> templateSite,
-            @Nullable WebPage page,
+ Supplier<Map<String, String>> columns,
+ @Nullable WebPage page,
             @Nullable ExportedText export) {
         this.article = Objects.requireNonNull(article, "article");
         this.title = title;
         this.site = site;
         this.templateSite = templateSite;
-        this.page = page;
+        this.columns = columns;
+ this.page = page;
         this.export = export;
     }
 
     /** Returns the context of an article of which only the text is known. */
     public static ArticleContext of(Article article) {
-        return new ArticleContext(article, UNKNOWN, UNKNOWN, UNKNOWN, null, null);
+        return new ArticleContext(article, UNKNOWN, UNKNOWN, UNKNOWN, Map::of, null, null);
     }
 
     /** Returns the context of any input. */
@@ -54,7 +58,7 @@ public final class ArticleContext implements ArticleInput {
         ArticleContext text = of(input.article());
         return input instanceof WebPage own
                 ? text.withPage(own)
-                : text.withTitle(input::title).withSite(input::site);
+                : text.withTitle(input::title).withSite(input::site).withColumns(input::columns);
     }
 
     @Override
@@ -72,18 +76,27 @@ public final class ArticleContext implements ArticleInput {
         return site.get();
     }
 
+    @Override
+    public Map<String, String> columns() {
+        return columns.get();
+    }
+
+    public ArticleContext withColumns(Supplier<Map<String, String>> other) {
+        return new ArticleContext(article, title, site, templateSite, other, page, export);
+    }
+
     public ArticleContext withTitle(Supplier<String> other) {
-        return new ArticleContext(article, other, site, templateSite, page, export);
+        return new ArticleContext(article, other, site, templateSite, columns, page, export);
     }
 
     /** Sets the site's name or the article's URL. An {@link ArticleSite} gives templates both of its names. */
     public ArticleContext withSite(Supplier<String> other) {
-        return new ArticleContext(article, title, other, other, page, export);
+        return new ArticleContext(article, title, other, other, columns, page, export);
     }
 
     /** Sets the site for templates alone. The line memory of an old model goes by {@link #site()}. */
     public ArticleContext withTemplateSite(Supplier<String> other) {
-        return new ArticleContext(article, title, site, other, page, export);
+        return new ArticleContext(article, title, site, other, columns, page, export);
     }
 
     /**
@@ -91,7 +104,7 @@ public final class ArticleContext implements ArticleInput {
      * article is {@link WebPage#article()}.
      */
     public ArticleContext withPage(WebPage other) {
-        return new ArticleContext(article, title, site, templateSite, other, export);
+        return new ArticleContext(article, title, site, templateSite, columns, other, export);
     }
 
     /**
@@ -118,7 +131,7 @@ public final class ArticleContext implements ArticleInput {
     }
 
     private ArticleContext with(ExportedText other) {
-        return new ArticleContext(article, title, site, templateSite, page, other);
+        return new ArticleContext(article, title, site, templateSite, columns, page, other);
     }
 
     /** Returns the names under which the article finds its templates. */

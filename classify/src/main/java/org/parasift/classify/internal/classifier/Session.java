@@ -1,4 +1,7 @@
 package org.parasift.classify.internal.classifier;
+import org.parasift.features.internal.column.MissingColumnException;
+import java.util.List;
+import java.util.Map;
 
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
@@ -20,6 +23,7 @@ public final class Session {
     private final UnitTable table;
     private final double[] probabilities;
     private final LabelNames names;
+ private final List<String> featureColumns;
     private final LabelThresholds thresholds;
 
     public Session(Model model) {
@@ -28,6 +32,7 @@ public final class Session {
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
         this.names = own.labelNames();
+ this.featureColumns = own.featureColumns();
         this.thresholds = own.labelRules().thresholds();
     }
 
@@ -37,8 +42,29 @@ public final class Session {
      * @param article the article
      */
     public void open(Article article) {
+        open(article, withoutColumns());
+    }
+
+    /**
+     * Opens a row of the training data.
+     *
+     * @param article the row's text
+     * @param cells the cells of the model's feature columns under their exact names, or none for a label's name
+     */
+    public void open(Article article, Map<String, String> cells) {
+        open(article, ArticleSettings.DEFAULT.withCells(cells));
+    }
+
+    private void open(Article article, ArticleSettings settings) {
         analyzer.discard();
-        analyzer.analyze(article, ArticleSettings.DEFAULT);
+        analyzer.analyze(article, settings);
+    }
+
+    private ArticleSettings withoutColumns() {
+        if (!featureColumns.isEmpty()) {
+            throw new MissingColumnException(featureColumns.getFirst());
+        }
+        return ArticleSettings.DEFAULT;
     }
 
     /**
@@ -47,7 +73,7 @@ public final class Session {
      * @param text the text, which may be blank
      */
     public void open(String text) {
-        analyzer.analyze(text, ArticleSettings.DEFAULT);
+        analyzer.analyze(text, withoutColumns());
     }
 
     /**
@@ -58,7 +84,7 @@ public final class Session {
      * @param to the end, exclusive
      */
     public void open(char[] text, int from, int to) {
-        analyzer.analyze(text, from, to, ArticleSettings.DEFAULT);
+        analyzer.analyze(text, from, to, withoutColumns());
     }
 
     /** {@return the number of paragraphs in the open text} */

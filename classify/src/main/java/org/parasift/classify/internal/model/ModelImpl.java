@@ -115,6 +115,11 @@ public final class ModelImpl extends Model {
     // Features and weights
 
     @Override
+    public List<String> featureColumns() {
+        return recipe().columnNames();
+    }
+
+    @Override
     public String recipeText() {
         return recipe().toString();
     }

@@ -26,7 +26,8 @@ public final class GeneralPasses implements PassFactory {
     /** Creates a pass that scores every unit with the text model, whatever its language. */
     static Pass scoring(TextModelScorer scorer) {
         return table -> {
-            scorer.start(table.settings().site());
+            scorer.text().page().setCells(table.settings().cells());
+ scorer.start(table.settings().site());
             table.score(scorer);
         };
     }

@@ -1,4 +1,5 @@
 package org.parasift.cli.command.cleaning;
+import org.parasift.classify.internal.classifier.ArticleContext;
 
 import java.io.IOException;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
-                && classifier.model().templates().isEmpty();
+                && classifier.model().templates().isEmpty() && classifier.model().featureColumns().isEmpty();
         if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
@@ -169,7 +170,8 @@ public final class ClassifyCommand extends ArticleCommand {
             return "\n";
         }
         return article.paragraphs().stream()
-                .map(paragraph -> multiLabel.predict(Article.of(article.id(), List.of(article.text(paragraph)))))
+                .map(paragraph -> Article.of(article.id(), List.of(article.text(paragraph))))
+.map(paragraph -> multiLabel.predict(ArticleContext.of(paragraph).withColumns(() -> text.input().columns())))
                 .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
                 .collect(Collectors.joining());
     }

@@ -205,7 +205,7 @@ public final class PredictCommand extends BaseCommand {
         return input.isLines()
                 && input.names().stream().map(Path::of).noneMatch(Files::isDirectory)
                 && !predictor.usesContext()
-                && !predictor.usesSite()
+                && !predictor.usesSite() && predictor.recipe().featureColumns().isEmpty()
                 && predictor.recipe().encoder().isEmpty();
     }
 

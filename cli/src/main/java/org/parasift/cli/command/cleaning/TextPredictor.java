@@ -190,7 +190,7 @@ sealed interface TextPredictor {
 
         @Override
         public PredictedRows.Result predict(InputDocument.Text text) {
-            MultiLabelPrediction prediction = classifier.predict(text.article());
+            MultiLabelPrediction prediction = classifier.predict(text.input());
             return new PredictedRows.Result(prediction.labels(), prediction::probability);
         }
     }

@@ -119,7 +119,8 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
-        MultiLabelCorpus all = columns.readMultiLabel(
+        columns.addFeatures(second.model().featureColumns());
+ MultiLabelCorpus all = columns.readMultiLabel(
                 console,
                 Objects.requireNonNull(data),
                 separator,
@@ -147,7 +148,9 @@ public final class CompareCommand extends BaseCommand {
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
         Model modelA = read(nameA);
         Model modelB = read(nameB);
-        Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
+        columns.addFeatures(modelA.featureColumns());
+ columns.addFeatures(modelB.featureColumns());
+ Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
         Corpus given = columns.readForModel(console, data, withColumns.manifest());
         Optional<CleaningLabels> pair = cleaningLabels(given, modelA, modelB);
         Model first = pair.map(names -> withLabels(modelA, names)).orElse(modelA);

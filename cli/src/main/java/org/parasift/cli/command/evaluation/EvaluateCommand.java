@@ -174,7 +174,7 @@ public final class EvaluateCommand extends BaseCommand {
                 console, MultiLabelModelImpl.of(classifier.model()).recipe(), corpus.texts());
         List<MultiLabelPrediction> predictions = IntStream.range(0, corpus.size())
                 .parallel()
-                .mapToObj(i -> classifier.predict(corpus.article(i)))
+                .mapToObj(i -> classifier.predict(corpus.input(i)))
                 .toList();
         MultiLabelScores scores = MultiLabelScores.of(
                 IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList(),

@@ -1,4 +1,5 @@
 package org.parasift.cli.command.options;
+import org.parasift.train.internal.data.TrainingColumns;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,11 +72,18 @@ public final class DataOptions extends ReadingOptions {
             description = "Treat NA, NaN, null and similar values as labels instead of missing.")
     private boolean naIsLabel;
 
+    private final transient List<String> features = new ArrayList<>();
+
     @Spec(Spec.Target.MIXEE)
     private transient CommandSpec command = CommandSpec.create();
 
     public CsvColumns columns() {
-        return new CsvColumns(article(), paragraph(), label, text, kind, sure, site);
+        return new CsvColumns(article(), paragraph(), label, text, kind, sure, site, features);
+    }
+
+    /** Also reads these feature columns. */
+    public void addFeatures(List<String> names) {
+        features.addAll(names);
     }
 
     /** Reads a file, a folder, or standard input. */
@@ -138,7 +146,8 @@ public final class DataOptions extends ReadingOptions {
 
     /** Reads data to test a model on, with the training columns that its manifest lists. */
     public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
-        Optional<LabelledInput> input = input(console, Objects.requireNonNull(data), false);
+        addFeatures(TrainingColumns.featuresIn(manifest));
+ Optional<LabelledInput> input = input(console, Objects.requireNonNull(data), false);
         input.ifPresent(file -> file.forModel(manifest));
         Corpus corpus = input.isEmpty()
                 ? CorpusReader.read(data, options(data))
@@ -162,7 +171,8 @@ public final class DataOptions extends ReadingOptions {
     /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */
     public MultiLabelCorpus readMultiLabel(
             Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
-        Optional<LabelledInput> input = input(console, data, true);
+        manifest.map(TrainingColumns::featuresIn).ifPresent(this::addFeatures);
+ Optional<LabelledInput> input = input(console, data, true);
         MultiLabelCorpus corpus;
         if (input.isEmpty()) {
             corpus = MultiLabelCorpus.read(data, options(data), separator);

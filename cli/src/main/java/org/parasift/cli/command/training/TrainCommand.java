@@ -1,4 +1,5 @@
 package org.parasift.cli.command.training;
+import java.util.ArrayList;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +67,7 @@ import picocli.CommandLine.Parameters;
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS =
-            List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--encoder", "--compact");
+            List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--encoder", "--compact", "--feature-column");
 
     /** Options that apply only to fine-tuning. */
     private static final List<String> BASE_OPTIONS =
@@ -119,6 +120,13 @@ public final class TrainCommand extends BaseCommand {
             names = "--no-learning-curve",
             description = "Omit the report's learning curve, which takes about as long as the training.")
     private boolean noLearningCurve;
+
+    @Option(
+            names = "--feature-column",
+            paramLabel = "NAME",
+            description = "Also learn from this column of text, categories or numbers, which every prediction then"
+                    + " requires. Repeatable. Implies --from-scratch.")
+    private List<String> featureColumns = new ArrayList<>();
 
     @Mixin
     private final CandidateOptions candidates = new CandidateOptions();
@@ -174,7 +182,8 @@ public final class TrainCommand extends BaseCommand {
             check(!Files.isDirectory(page), "--report " + page + " is a folder (expected a file)");
             TrainingOutput.requireWritable(page);
         }
-        CommonFeatures.preload();
+        columns.addFeatures(featureColumns);
+ CommonFeatures.preload();
         openEncoder();
         if (multiLabel.isSelected()) {
             checkMultiLabel();

@@ -19,14 +19,14 @@ import org.parasift.text.Article;
 public record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
     public String of(InputDocument.Text document) {
         Article article = document.article();
-        MultiLabelPrediction prediction = classifier.predict(article);
+        MultiLabelPrediction prediction = classifier.predict(document.input());
         StringBuilder out = new StringBuilder(document.id() + ": " + article.text() + "\n");
         out.append("labels: " + (prediction.labels().isEmpty() ? "none" : String.join("; ", prediction.labels())));
         out.append(" (" + MultiLabelText.rule(classifier.model()) + ")\n\n");
         for (String label : labelsToExplain(prediction)) {
             out.append(label + ", probability " + NumberFormats.probability(prediction.probability(label))
                     + (prediction.labels().contains(label) ? "; predicted\n" : "; not predicted\n"));
-            List<Reason> reasons = classifier.explain(article, label);
+            List<Reason> reasons = classifier.explain(document.input(), label);
             List<Reason> strongestFirst = reasons.stream()
                     .sorted(Comparator.comparingDouble((Reason reason) -> -Math.abs(reason.contribution()))
                             .thenComparing(Reason::feature))

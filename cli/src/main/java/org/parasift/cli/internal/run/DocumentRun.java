@@ -1,4 +1,7 @@
 package org.parasift.cli.internal.run;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.features.internal.column.MissingColumnException;
 
 import java.io.IOException;
 import java.util.EnumMap;
@@ -259,6 +262,8 @@ public final class DocumentRun {
             return new Done<>(document, document, work.apply(document));
         } catch (InputException e) {
             reason = CommandLineMessage.of(e);
+        } catch (MissingColumnException e) {
+            reason = withoutColumn(document, e.column());
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof InputDocument.Text text
@@ -271,6 +276,17 @@ public final class DocumentRun {
                 ? text.failed(reason)
                 : new InputDocument.Failed(document.id(), reason, document.origin());
         return new Done<>(document, failure, work.apply(failure));
+    }
+
+    /** Describes a JSON record that lacks a feature column. In any other format all records lack it, so the run ends. */
+    private static String withoutColumn(InputDocument document, String column) {
+        String file = InputFiles.shown(document.origin().file());
+        String what = "no feature column " + MalformedDataException.quote(column);
+        String expected = "it in every record, blank or null if unknown, because the model was trained with it";
+        if (document.origin().json().isEmpty()) {
+            throw new InputException(file, 0, what, expected);
+        }
+        return file + " (id " + document.id() + "): " + what + " (expected " + expected + ")";
     }
 
     private <R> void write(Checked<R> checked, Sink<R> sink, InputReadings.Reading documents) throws IOException {

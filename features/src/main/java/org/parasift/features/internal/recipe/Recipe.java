@@ -155,6 +155,11 @@ public record Recipe(Set<Tailoring> tailorings, List<FeatureFamily> families, We
         return Optional.empty();
     }
 
+    /** {@return the names of the {@link #featureColumns}, which may be none} */
+    public List<String> columnNames() {
+        return featureColumns().map(FeatureColumns::names).orElse(List.of());
+    }
+
     /** Returns a copy with feature columns added, or with its own replaced. */
     public Recipe with(FeatureColumns columns) {
         List<FeatureFamily> all = new ArrayList<>(families);

@@ -1,4 +1,6 @@
 package org.parasift.io.internal.document;
+import org.parasift.io.internal.record.RecordCells;
+import java.util.Map;
 
 import java.util.List;
 import org.parasift.classify.WebPage;
@@ -16,6 +18,7 @@ record ClassifierSetup(String id, Article article, Origin origin) {
         ArticleContext own = ArticleContext.of(article)
                 .withTitle(fields::title)
                 .withSite(fields::site)
+.withColumns(() -> origin.first().map(RecordCells::of).orElse(Map.of()))
                 .withTemplateSite(fields.templateSiteSupplier());
         if (origin.format() == Format.LINES && isPartOfLine()) {
             return own.withExportedBody(article.paragraphs()); // the layout rules must not see the labels either

@@ -1,4 +1,5 @@
 package org.parasift.train.internal.data;
+import java.util.List;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -12,6 +13,9 @@ import org.parasift.train.corpus.CsvColumns;
 public final class TrainingColumns {
     /** The manifest key of the charset, if the user named one. */
     public static final String ENCODING = "data.encoding";
+
+    /** The manifest key of the feature columns, one per line. */
+    private static final String FEATURES = "data.featureColumns";
 
     private static final String PREFIX = "data.column.";
 
@@ -41,6 +45,16 @@ public final class TrainingColumns {
         return columns;
     }
 
+    /** Returns the manifest entry that lists feature columns, or none if there are none. */
+    public static Map<String, String> ofFeatures(List<String> names) {
+        return names.isEmpty() ? Map.of() : Map.of(FEATURES, String.join("\n", names));
+    }
+
+    /** Returns the feature columns that a manifest lists. */
+    public static List<String> featuresIn(Map<String, String> manifest) {
+        return manifest.getOrDefault(FEATURES, "").lines().toList();
+    }
+
     /** Returns the name of each column, in a new mutable map. */
     public static Map<Field, String> byField(CsvColumns columns) {
         return new EnumMap<>(Map.of(
@@ -63,7 +77,7 @@ public final class TrainingColumns {
                 changes.getOrDefault(Field.TEXT, old.text()),
                 changes.getOrDefault(Field.KIND, old.kind()),
                 changes.getOrDefault(Field.SURE, old.sure()),
-                changes.getOrDefault(Field.SITE, old.site()));
+                changes.getOrDefault(Field.SITE, old.site()), old.features());
         return new CorpusOptions(
                 columns,
                 options.encoding(),

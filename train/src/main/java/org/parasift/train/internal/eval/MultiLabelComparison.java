@@ -111,7 +111,7 @@ public final class MultiLabelComparison {
         return IntStream.range(0, corpus.size())
                 .parallel()
                 .mapToObj(text -> {
-                    MultiLabelPrediction prediction = model.predict(corpus.article(text));
+                    MultiLabelPrediction prediction = model.predict(corpus.input(text));
                     Set<String> actual = Set.copyOf(corpus.labels(text));
                     long correct = prediction.labels().stream()
                             .filter(actual::contains)

@@ -91,7 +91,7 @@ final class LinearExport {
             for (int row = bounds[p]; row < bounds[p + 1]; row++) {
                 Example example = examples.get(row);
                 if (rows.group()[row] == row) {
-                    session.open(example.article());
+                    session.open(example.article(), example.metadata().columns());
                 }
                 session.classify(example.paragraph());
                 ParityException.check(

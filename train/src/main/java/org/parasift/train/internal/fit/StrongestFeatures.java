@@ -48,6 +48,7 @@ public final class StrongestFeatures {
             if (!example.article().equals(open)) {
                 open = example.article();
                 page.open(open, extractor.tokenizer());
+ page.setCells(example.metadata().columns());
             }
             KeyNames own = new KeyNames();
             extractor.extract(page, example.paragraph(), own);

@@ -1,4 +1,5 @@
 package org.parasift.train.internal.route;
+import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -74,7 +75,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
      */
     @Override
     public Outcome.MultiLabel train(Progress progress) {
-        List<Candidate> candidates = Candidates.of(corpus, options);
+        List<Candidate> candidates = new Candidates(Candidates.of(corpus, options), List.of()).with(ColumnFeatures.learn(corpus.texts())).all();
         Split split = split();
         int steps = PER_CANDIDATE * candidates.size() + 1;
         List<Tried> tried = new ArrayList<>();

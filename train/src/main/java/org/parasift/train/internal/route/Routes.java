@@ -1,4 +1,5 @@
 package org.parasift.train.internal.route;
+import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.parasift.train.internal.tuning.CleaningLabels;
  * <pre>
  * several labels per text                                    MultiLabelRoute
  * a model that stays in Tribuo's format                      TribuoRoute
- * an option that rules out fine-tuning                       ScratchRoute
+ * feature columns, or an option that rules out fine-tuning   ScratchRoute
  * two labels, of which one is to be dropped                  fine-tuning
  * spam and either on-topic or geopolitics                    fine-tuning
  * the two labels of a starting model that the user names     fine-tuning
@@ -49,7 +50,8 @@ public final class Routes {
             return new MultiLabelRoute(data.multiLabel().get(), options);
         }
         Optional<String> forTuning = options.fineTuningOption();
-        Optional<String> forScratch = options.scratchOption();
+        boolean hasColumns = !ColumnFeatures.names(data.corpus()).isEmpty();
+ Optional<String> forScratch = options.scratchOption().or(() -> hasColumns ? Optional.of("--feature-column") : Optional.empty());
         if (forTuning.isPresent() && forScratch.isPresent()) {
             throw new IllegalStateException(
                     forTuning.get() + " applies to fine-tuning and cannot be combined with " + forScratch.get());
@@ -61,6 +63,9 @@ public final class Routes {
             CorpusChecks.trainable(corpus);
         }
         if (options.staysInTribuoFormat()) {
+            if (hasColumns) {
+                throw CorpusChecks.invalid(corpus, "feature columns with a model in Tribuo's format", "a linear or XGBoost trainer, and the suffix .psm");
+            }
             return new TribuoRoute(corpus, options);
         }
         if (forScratch.isPresent()) {

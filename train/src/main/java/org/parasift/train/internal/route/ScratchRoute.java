@@ -1,4 +1,5 @@
 package org.parasift.train.internal.route;
+import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,7 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
     @Override
     public Outcome.FromScratch train(Progress progress) {
         Corpus corpus = data.corpus();
-        Candidates.Selected selected = Candidates.of(corpus, options)
-                .select(corpus, () -> options.split(corpus), options, progress.part(0, CROSS_VALIDATION, STEPS));
+        Candidates.Selected selected = Candidates.of(corpus, options).with(ColumnFeatures.learn(corpus)).select(corpus, () -> options.split(corpus), options, progress.part(0, CROSS_VALIDATION, STEPS));
         selected.training().fitted().forEach(fold -> progress.fold(fold.model(), fold.predictions()));
         progress.step("completing the model", CROSS_VALIDATION, STEPS);
         ScoredModel scored = selected.training()

@@ -1,4 +1,6 @@
 package org.parasift.train.internal.scratch;
+import java.util.function.UnaryOperator;
+import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +94,15 @@ public record Candidates(List<Candidate> preferred, List<Candidate> challengers)
                 EncoderCandidates.of(corpus.texts(), own, corpus.labels().size())));
         all.add(usual);
         return all;
+    }
+
+    /** Returns these candidates with the feature columns in their recipes. */
+    public Candidates with(ColumnFeatures columns) {
+        UnaryOperator<Candidate> extended =
+                own -> new Candidate(own.trainer(), columns.addTo(own.recipe()), own.name());
+        return new Candidates(
+                preferred.stream().map(extended).toList(),
+                challengers.stream().map(extended).toList());
     }
 
     public List<Candidate> all() {

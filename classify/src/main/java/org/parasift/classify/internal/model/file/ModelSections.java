@@ -129,7 +129,8 @@ public final class ModelSections {
     public static int version(Model model) {
         ModelImpl own = ModelImpl.of(model);
         int version = Math.max(own.engine().formatVersion(), own.metadata().formatVersion());
-        return own.templates().isEmpty() ? version : Math.max(version, TEMPLATES_VERSION);
+        version = Math.max(version, own.recipe().formatVersion());
+ return own.templates().isEmpty() ? version : Math.max(version, TEMPLATES_VERSION);
     }
 
     private static void writeSections(ModelImpl model, ModelWriter out) throws IOException {

@@ -1,4 +1,5 @@
 package org.parasift.classify.internal.parts.multilabel;
+import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -110,6 +111,11 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         return labels;
     }
 
+    @Override
+    public List<String> featureColumns() {
+        return recipe.columnNames();
+    }
+
     public LabelRule rule() {
         return rule;
     }
@@ -145,9 +151,18 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         return manifest;
     }
 
-    /** Returns the score of each label for a text. */
+    /** Returns the score of each label for a text without columns. */
     public double[] scores(String text) {
-        return weights.scores(extract(text).features());
+        return scores(text, Map::of);
+    }
+
+    /** Returns the score of each label for a text. Its columns are requested only if the model has feature columns. */
+    public double[] scores(String text, Supplier<Map<String, String>> columns) {
+        return weights.scores(extract(text, cells(columns)).features());
+    }
+
+    private Map<String, String> cells(Supplier<Map<String, String>> columns) {
+        return recipe.featureColumns().map(own -> own.select(columns.get())).orElse(Map.of());
     }
 
     /** Converts a label's score to its calibrated probability. */
@@ -162,17 +177,18 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     }
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
-    public List<Reason> reasons(String text, int label) {
-        Scratch open = extract(text);
+    public List<Reason> reasons(String text, Supplier<Map<String, String>> columns, int label) {
+ Scratch open = extract(text, cells(columns));
         KeyNames names = new KeyNames();
         extractor.extract(open.page(), 0, names);
         return weights.reasons(open.features(), names, label);
     }
 
-    private Scratch extract(String text) {
+    private Scratch extract(String text, Map<String, String> cells) {
         Scratch own = scratch.get();
         own.page().open(ParagraphSplitter.trim(text), extractor.tokenizer());
-        extractor.extract(own.page(), 0, own.features());
+        own.page().setCells(cells);
+ extractor.extract(own.page(), 0, own.features());
         return own;
     }
 
@@ -186,7 +202,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         if (!rule.fixed().isEmpty()) {
             return ThresholdSection.VERSION;
         }
-        return recipe.encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
+        return Math.max(recipe.formatVersion(), recipe.encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION);
     }
 
     private void writeSections(ModelWriter file) throws IOException {
@@ -246,6 +262,6 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     }
 
     private double[] probabilities(String text) {
-        return Arrays.stream(scores(text)).map(this::probability).toArray();
+        return Arrays.stream(weights.scores(extract(text, Map.of()).features())).map(this::probability).toArray();
     }
 }
