@@ -84,15 +84,11 @@ public final class TrainedOn {
      * row to score, it returns all IDs.
      */
     public static List<String> texts(Map<String, String> manifest, Corpus corpus) {
-        long[] known = manifest.entrySet().stream()
-                .filter(entry -> entry.getKey().endsWith(TEXTS))
-                .flatMapToLong(entry -> parse(entry.getValue()))
-                .sorted()
-                .toArray();
-        if (known.length == 0 || !corpus.standalone()) {
+        if (!corpus.standalone() || manifest.keySet().stream().noneMatch(key -> key.endsWith(TEXTS))) {
             return List.of();
         }
-        Predicate<Article> isKnown = text -> Arrays.binarySearch(known, hash(text)) >= 0;
+        Predicate<String> trained = trainingTexts(manifest);
+        Predicate<Article> isKnown = text -> trained.test(text.text());
         boolean leavesNone = corpus.counted().stream().map(Example::article).allMatch(isKnown);
         return corpus.articles().stream()
                 .filter(text -> leavesNone || isKnown.test(text))
@@ -100,10 +96,20 @@ public final class TrainedOn {
                 .toList();
     }
 
+    /** Returns a test for the standalone texts that a model was trained on, apart from case and whitespace. */
+    public static Predicate<String> trainingTexts(Map<String, String> manifest) {
+        long[] known = manifest.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith(TEXTS))
+                .flatMapToLong(entry -> parse(entry.getValue()))
+                .sorted()
+                .toArray();
+        return text -> known.length > 0 && Arrays.binarySearch(known, hash(text)) >= 0;
+    }
+
     /** Returns the manifest entry for a corpus of standalone texts: their sorted hashes in Base64. */
     public static String hashesOfTexts(Corpus corpus) {
         long[] hashes = corpus.counted().stream()
-                .mapToLong(row -> hash(row.article()))
+                .mapToLong(row -> hash(row.article().text()))
                 .sorted()
                 .distinct()
                 .toArray();
@@ -122,7 +128,7 @@ public final class TrainedOn {
                         | Integer.toUnsignedLong(bytes.getInt(at + Short.BYTES)));
     }
 
-    private static long hash(Article text) {
-        return Hashes.ofText(text.text()) >> (Long.SIZE - Byte.SIZE * HASH_BYTES);
+    private static long hash(String text) {
+        return Hashes.ofText(text) >> (Long.SIZE - Byte.SIZE * HASH_BYTES);
     }
 }
