@@ -91,7 +91,7 @@ final class GroupedShare {
 
     /** Returns how many error-free groups like these, empty ones included, reach this bound. */
     long needed(double share) {
-        long trials = Binomial.trialsWithoutMiss(share, single ? confidence : 1 - STAKE[0] * (1 - confidence));
+        long trials = trialsWithoutMiss(share);
         double growth = Arrays.stream(weights)
                 .map(weight -> StrictMath.log1p(weight * (1 - share) / share))
                 .sum();
@@ -99,6 +99,11 @@ final class GroupedShare {
         return weights.length == 0
                 ? trials
                 : (long) Math.ceil(Math.max((double) trials * groups / weights.length, weighted * groups));
+    }
+
+    /** Returns how many error-free groups of equal size reach this bound. */
+    long trialsWithoutMiss(double share) {
+        return Binomial.trialsWithoutMiss(share, single ? confidence : 1 - STAKE[0] * (1 - confidence));
     }
 
     /** Returns the final value of a stake of 1. */

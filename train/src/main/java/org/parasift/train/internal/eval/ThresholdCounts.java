@@ -1,11 +1,16 @@
 package org.parasift.train.internal.eval;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.parasift.train.internal.metrics.PredictionTable;
 
-/** Counts the spam and other rows that each threshold drops, in total and by sampling unit. */
+/**
+ * Counts the positive and negative rows that each threshold selects, in total and by sampling unit. For cleaning, spam is
+ * positive, and a selected row is dropped.
+ */
 final class ThresholdCounts {
     /** The confidence level of all bounds. */
     static final double CONFIDENCE = 0.95;
@@ -13,83 +18,109 @@ final class ThresholdCounts {
     /** Folds of the cross-validation that estimates what the cheapest threshold saves. */
     private static final int PARTS = 10;
 
-    private final PredictionTable rows;
+    private final Row[] rows;
+
+    /** The unit of each row, numbered from 0 in the order of the rows. */
+    private final int[] unitOf;
+
+    final int units;
     final double[] thresholds;
 
-    /** The spam and other rows at or above each threshold. */
-    final long[] spamFrom;
+    /** The positive and negative rows that each threshold selects. */
+    final long[] truePositives;
 
-    final long[] restFrom;
-    private long spam;
+    final long[] falsePositives;
+    private long positives;
 
-    /** Counts rows of spam and one other label at each of the ascending thresholds. */
-    ThresholdCounts(PredictionTable rows, double[] thresholds) {
-        this.rows = rows;
+    /**
+     * A labelled row.
+     *
+     * @param reached the number of thresholds that select it, which are the loosest ones
+     * @param unit identifies its sampling unit
+     */
+    record Row(boolean isPositive, int reached, int unit) {}
+
+    /** Counts rows at each threshold. The thresholds run from the loosest to the strictest. */
+    ThresholdCounts(List<Row> all, double[] thresholds) {
+        this.rows = all.toArray(Row[]::new);
+        this.unitOf = new int[rows.length];
         this.thresholds = thresholds;
-        this.spamFrom = new long[thresholds.length];
-        this.restFrom = new long[thresholds.length];
-        for (int i = 0; i < rows.rows; i++) {
-            spam += isSpam(i) ? 1 : 0;
-            for (int t = 0; t < thresholds.length && isFrom(t, i); t++) {
-                (isSpam(i) ? spamFrom : restFrom)[t]++;
+        this.truePositives = new long[thresholds.length];
+        this.falsePositives = new long[thresholds.length];
+        Map<Integer, Integer> numbers = new HashMap<>();
+        for (int i = 0; i < rows.length; i++) {
+            unitOf[i] = numbers.computeIfAbsent(rows[i].unit, _ -> numbers.size());
+            positives += isPositive(i) ? 1 : 0;
+            for (int t = 0; t < rows[i].reached; t++) {
+                (isPositive(i) ? truePositives : falsePositives)[t]++;
             }
         }
+        this.units = numbers.size();
     }
 
-    private boolean isSpam(int row) {
-        return rows.truth[row] == rows.spam;
+    private boolean isPositive(int row) {
+        return rows[row].isPositive;
     }
 
-    private boolean isFrom(int t, int row) {
-        return rows.droppable[row] && rows.probability(row, rows.spam) >= thresholds[t];
+    private boolean selects(int t, int row) {
+        return t < rows[row].reached;
     }
 
-    /** Returns the number of spam rows. */
-    long spam() {
-        return spam;
+    long positives() {
+        return positives;
     }
 
-    /** Returns the number of other rows. */
-    long rest() {
-        return rows.rows - spam;
+    long negatives() {
+        return rows.length - positives;
     }
 
     int last() {
         return thresholds.length - 1;
     }
 
-    /** Returns the number of rows at or above a threshold. */
-    long from(int t) {
-        return spamFrom[t] + restFrom[t];
+    /** Returns the number of rows that a threshold selects. */
+    long selected(int t) {
+        return truePositives[t] + falsePositives[t];
     }
 
-    /** Returns the on-topic recall at a threshold. */
+    /** Returns the fraction of the negative rows that a threshold does not select: for cleaning, the on-topic recall. */
     double kept(int t) {
-        return 1 - (double) restFrom[t] / rest();
+        return 1 - (double) falsePositives[t] / negatives();
     }
 
-    /** Returns the spam precision at a threshold, or 1 if nothing is dropped. */
+    double recall(int t) {
+        return (double) truePositives[t] / positives;
+    }
+
+    /** Returns the precision at a threshold, or 1 if it selects nothing. */
     double precision(int t) {
-        return from(t) == 0 ? 1 : (double) spamFrom[t] / from(t);
+        return selected(t) == 0 ? 1 : (double) truePositives[t] / selected(t);
     }
 
-    /** Returns the bound on the mean on-topic recall per unit at a threshold. */
+    /** Returns the bound on the mean of {@link #kept} per unit. */
     GroupedShare keptShare(int t) {
-        double[] kept = byUnit(i -> isSpam(i) || isFrom(t, i) ? 0 : 1);
-        return new GroupedShare(kept, byUnit(i -> isSpam(i) ? 0 : 1), rows.rows == rows.articles, CONFIDENCE);
+        return share(i -> isPositive(i) || selects(t, i) ? 0 : 1, i -> isPositive(i) ? 0 : 1, CONFIDENCE);
     }
 
-    /** Returns the bound on the mean precision of the units that lose a row at a threshold. */
-    GroupedShare spamShare(int t, double confidence) {
-        double[] hits = byUnit(i -> isSpam(i) && isFrom(t, i) ? 1 : 0);
-        return new GroupedShare(hits, byUnit(i -> isFrom(t, i) ? 1 : 0), rows.rows == rows.articles, confidence);
+    /** Returns the bound on the mean recall of the units that have a positive row. */
+    GroupedShare recallShare(int t) {
+        return share(i -> isPositive(i) && selects(t, i) ? 1 : 0, i -> isPositive(i) ? 1 : 0, CONFIDENCE);
+    }
+
+    /** Returns the bound on the mean precision of the units that have a selected row. */
+    GroupedShare precisionShare(int t, double confidence) {
+        return share(i -> isPositive(i) && selects(t, i) ? 1 : 0, i -> selects(t, i) ? 1 : 0, confidence);
+    }
+
+    private GroupedShare share(IntToDoubleFunction hits, IntToDoubleFunction all, double confidence) {
+        return new GroupedShare(byUnit(hits), byUnit(all), rows.length == units, confidence);
     }
 
     /** Sums a value over the rows of each unit. */
     private double[] byUnit(IntToDoubleFunction value) {
-        double[] sums = new double[rows.articles];
-        for (int i = 0; i < rows.rows; i++) {
-            sums[rows.article[i]] += value.applyAsDouble(i);
+        double[] sums = new double[units];
+        for (int i = 0; i < rows.length; i++) {
+            sums[unitOf[i]] += value.applyAsDouble(i);
         }
         return sums;
     }
@@ -97,9 +128,9 @@ final class ThresholdCounts {
     /** Returns the cheapest threshold on all units outside a fold, or the strictest in a tie. */
     int cheapest(double fp, double fn, int leftOut) {
         double[] cost = new double[thresholds.length];
-        for (int i = 0; i < rows.rows; i++) {
-            for (int t = 0; t < thresholds.length && rows.article[i] % PARTS != leftOut; t++) {
-                cost[t] += isFrom(t, i) ? (isSpam(i) ? 0 : fp) : isSpam(i) ? fn : 0;
+        for (int i = 0; i < rows.length; i++) {
+            for (int t = 0; t < thresholds.length && unitOf[i] % PARTS != leftOut; t++) {
+                cost[t] += selects(t, i) ? (isPositive(i) ? 0 : fp) : isPositive(i) ? fn : 0;
             }
         }
         int best = last();
@@ -109,17 +140,17 @@ final class ThresholdCounts {
         return best;
     }
 
-    /** Returns each unit's saving over dropping nothing, at the threshold that is cheapest for the other folds. */
+    /** Returns each unit's saving over selecting nothing, at the threshold that is cheapest for the other folds. */
     double[] saved(double fp, double fn) {
         int[] chosen =
                 IntStream.range(0, PARTS).map(part -> cheapest(fp, fn, part)).toArray();
-        return byUnit(i -> isFrom(chosen[rows.article[i] % PARTS], i) ? (isSpam(i) ? fn : -fp) : 0);
+        return byUnit(i -> selects(chosen[unitOf[i] % PARTS], i) ? (isPositive(i) ? fn : -fp) : 0);
     }
 
     /** Returns an approximate upper bound on the mean over units of the cost per row. */
     double highestCost(double[] saved, double fp, double fn) {
         double most = Math.max(fp, fn);
-        double[] spared = byUnit(i -> isSpam(i) ? 1 - fn / most : 1);
+        double[] spared = byUnit(i -> isPositive(i) ? 1 - fn / most : 1);
         Arrays.setAll(spared, unit -> spared[unit] + saved[unit] / most);
         return most * (1 - new GroupedShare(spared, byUnit(i -> 1), false, CONFIDENCE).lower());
     }

@@ -1,6 +1,7 @@
 package org.parasift.train.internal.eval;
 
 import java.util.Arrays;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -12,8 +13,14 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** Excludes no fold. */
     private static final int NONE = -1;
 
-    /** The thresholds at which tests of precision start. The guarantee requires them to be independent of the data. */
+    /** The thresholds of a grid per unit of log-odds. */
+    private static final int STEPS = 20;
+
+    /** The drop thresholds at which tests of precision start. The guarantee requires them to be independent of the labels. */
     private static final double[] STARTS = {0.9999, 0.99, 0.95, 0.8, 0.5};
+
+    /** The same for any model: the selected rows at each start, in multiples of the fewest that can pass a test. */
+    private static final double[] STARTS_BY_COUNT = {1, 2, 4, 8, 16};
 
     /**
      * A threshold with its metric and bound.
@@ -22,14 +29,18 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
      */
     record Choice(double threshold, boolean supported, double value, double bound, long needed) {}
 
-    /** Thresholds in equal steps of log-odds, ascending, rounded to four significant digits; the last is 1. */
-    static double[] grid() {
-        DoubleStream steps = IntStream.rangeClosed(-80, 400).mapToDouble(step -> {
-            double p = 1 / (1 + Math.exp(-step / 20.0));
+    /** Returns the candidates for a drop threshold, ascending; the last is 1. */
+    static double[] dropGrid() {
+        return DoubleStream.concat(grid(-4, 20), DoubleStream.of(1)).toArray();
+    }
+
+    /** Returns thresholds in equal steps between two log-odds, ascending, rounded to four significant digits. */
+    static DoubleStream grid(int low, int high) {
+        return IntStream.rangeClosed(low * STEPS, high * STEPS).mapToDouble(step -> {
+            double p = 1 / (1 + Math.exp(-step / (double) STEPS));
             double unit = Math.pow(10, Math.floor(Math.log10(Math.min(p, 1 - p))) - 3);
             return Math.round(Math.round(p / unit) * unit * 1e13) / 1e13;
         });
-        return DoubleStream.concat(steps, DoubleStream.of(1)).toArray();
     }
 
     /** Finds the lowest threshold with a guaranteed on-topic recall. */
@@ -42,9 +53,27 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
 
     /** Finds the lowest threshold that independent rows would support or, failing that, that meets the target. */
     int keptIfIndependent(double share) {
-        int likely = lowest(t -> isLikely(rows.rest() - rows.restFrom[t], rows.rest(), share));
+        int likely = lowest(t -> isLikely(rows.negatives() - rows.falsePositives[t], rows.negatives(), share));
         int counted = lowest(t -> rows.kept(t) >= share);
         return likely >= 0 ? likely : counted >= 0 ? counted : rows.last();
+    }
+
+    /** Finds the strictest threshold with a guaranteed recall or, failing that, the strictest that meets the target. */
+    Choice recall(double share) {
+        int proven = highest(t -> rows.recall(t) >= share && rows.recallShare(t).isAtLeast(share));
+        int chosen = proven >= 0 ? proven : Math.max(0, highest(t -> rows.recall(t) >= share));
+        GroupedShare known = rows.recallShare(chosen);
+        return new Choice(
+                rows.thresholds[chosen], proven >= 0, rows.recall(chosen), known.lower(), known.needed(share));
+    }
+
+    /** Tests thresholds from the loosest up, and returns the last before the first failure; -1 if none passes. */
+    private int highest(IntPredicate passes) {
+        int t = 0;
+        while (t <= rows.last() && passes.test(t)) {
+            t++;
+        }
+        return t - 1;
     }
 
     /** Tests thresholds from the strictest down, and returns the last before the first failure; -1 if none passes. */
@@ -61,12 +90,24 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         return Binomial.lowerBound(hits, all, ThresholdCounts.CONFIDENCE) >= share;
     }
 
-    /**
-     * Finds the lowest threshold with a guaranteed precision. The strictest thresholds drop too little to pass, so testing
-     * starts anew at each of {@link #STARTS} with an equal part of the error rate. A test that passes hands its error rate on to
-     * the next, and one that fails forfeits it.
-     */
+    /** Finds the lowest drop threshold with a guaranteed precision. */
+    Choice dropPrecision(double share) {
+        return precision(share, (start, t) -> rows.thresholds[t] <= STARTS[start]);
+    }
+
+    /** Finds the loosest threshold with a guaranteed precision, in whatever range the model's probabilities lie. */
     Choice precision(double share) {
+        long fewest = rows.precisionShare(0, confidence(1)).trialsWithoutMiss(share);
+        return precision(share, (start, t) -> rows.selected(t) >= STARTS_BY_COUNT[start] * fewest);
+    }
+
+    /**
+     * The strictest thresholds select too little to pass, so testing starts anew at several thresholds, each with an equal part of
+     * the error rate. A test that passes hands its error rate on to the next, and one that fails forfeits it.
+     *
+     * @param hasStarted tells whether a start, given by its number, lies at or above a threshold
+     */
+    private Choice precision(double share, BiPredicate<Integer, Integer> hasStarted) {
         int proven = -1;
         int likely = -1;
         int counted = -1;
@@ -75,28 +116,28 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         int parts = 0;
         double confidence = confidence(1);
         for (int t = rows.last(); t >= 0; t--) {
-            if (rows.from(t) > 0 && rows.precision(t) >= share) {
+            if (rows.selected(t) > 0 && rows.precision(t) >= share) {
                 counted = t;
             }
-            if (started < STARTS.length && rows.thresholds[t] <= STARTS[started]) {
+            while (started < STARTS.length && hasStarted.test(started, t)) {
                 started++;
                 parts++;
             }
             if (parts > 0
                     && counted == t
-                    && rows.spamShare(t, confidence(parts)).isAtLeast(share)) {
+                    && rows.precisionShare(t, confidence(parts)).isAtLeast(share)) {
                 proven = t;
                 confidence = confidence(parts);
             } else {
                 parts = 0;
             }
-            if (allLikely && isLikely(rows.from(t), rows.from(t), share)) {
-                allLikely = isLikely(rows.spamFrom[t], rows.from(t), share);
+            if (allLikely && isLikely(rows.selected(t), rows.selected(t), share)) {
+                allLikely = isLikely(rows.truePositives[t], rows.selected(t), share);
                 likely = allLikely ? t : likely;
             }
         }
         int chosen = proven >= 0 ? proven : likely >= 0 ? likely : counted >= 0 ? counted : rows.last();
-        GroupedShare known = rows.spamShare(chosen, confidence);
+        GroupedShare known = rows.precisionShare(chosen, confidence);
         return new Choice(
                 rows.thresholds[chosen], proven >= 0, rows.precision(chosen), known.lower(), known.needed(share));
     }
@@ -109,7 +150,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** Finds the threshold with the lowest cost on these rows. */
     Choice cost(double fp, double fn) {
         int best = rows.cheapest(fp, fn, NONE);
-        double cost = fp * rows.restFrom[best] + fn * (rows.spam() - rows.spamFrom[best]);
+        double cost = fp * rows.falsePositives[best] + fn * (rows.positives() - rows.truePositives[best]);
         double[] saved = rows.saved(fp, fn);
         double all = Arrays.stream(saved).sum();
         double twoSided = PermutationTest.probability(saved.length, seed, swapped -> {
@@ -122,7 +163,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         return new Choice(
                 rows.thresholds[best],
                 all > 0 && twoSided / 2 < 1 - ThresholdCounts.CONFIDENCE,
-                cost / (rows.spam() + rows.rest()),
+                cost / (rows.positives() + rows.negatives()),
                 rows.highestCost(saved, fp, fn),
                 0);
     }

@@ -2,6 +2,7 @@ package org.parasift.train.internal.eval;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -135,7 +136,7 @@ public record Tuning(
         ThresholdSearch.Choice choice = goal instanceof MinKept kept
                 ? search.kept(kept.share)
                 : goal instanceof MinPrecision precision
-                        ? search.precision(precision.share)
+                        ? search.dropPrecision(precision.share)
                         : search.cost(((LeastCost) goal).fp, ((LeastCost) goal).fn);
         double drop = choice.threshold();
         double from = Math.min(drop, review.orElse(EVEN));
@@ -169,7 +170,7 @@ public record Tuning(
         if (cautious < goal.share || decisions.kept() < goal.share) {
             return Optional.empty();
         }
-        GroupedShare recall = new ThresholdCounts(table, new double[] {own.drop()}).keptShare(0);
+        GroupedShare recall = counts(table, new double[] {own.drop()}).keptShare(0);
         int articles = Example.byArticle(Predictions.examples(predictions)).size();
         Units sampled = new Units(units.name(), table.articles, recall.needed(goal.share));
         return Optional.of(
@@ -180,12 +181,25 @@ public record Tuning(
         if (table.spam < 0) {
             throw new IllegalArgumentException("labels " + table.labels + " (expected spam and one other)");
         }
-        ThresholdCounts rows = new ThresholdCounts(table, ThresholdSearch.grid());
-        if (rows.spam() == 0 || rows.rest() == 0) {
+        ThresholdCounts rows = counts(table, ThresholdSearch.dropGrid());
+        if (rows.positives() == 0 || rows.negatives() == 0) {
             throw new IllegalArgumentException(
-                    rows.spam() + " rows of spam and " + rows.rest() + " others (expected some of both)");
+                    rows.positives() + " rows of spam and " + rows.negatives() + " others (expected some of both)");
         }
         return rows;
+    }
+
+    private static ThresholdCounts counts(PredictionTable table, double[] thresholds) {
+        List<ThresholdCounts.Row> rows = new ArrayList<>();
+        for (int row = 0; row < table.rows; row++) {
+            double probability = table.probability(row, table.spam);
+            int reached = 0;
+            while (table.droppable[row] && reached < thresholds.length && probability >= thresholds[reached]) {
+                reached++;
+            }
+            rows.add(new ThresholdCounts.Row(table.truth[row] == table.spam, reached, table.article[row]));
+        }
+        return new ThresholdCounts(rows, thresholds);
     }
 
     /**

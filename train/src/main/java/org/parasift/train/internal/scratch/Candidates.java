@@ -71,11 +71,11 @@ public record Candidates(List<Candidate> preferred, List<Candidate> challengers)
 
     private static Candidates named(Corpus corpus, TrainingOptions options) {
         TrainerSpec usual = DefaultSettings.forTexts(corpus, Optional.empty()).trainer();
-        List<Candidate> ofTexts = named(options, usual, "texts");
+        List<Candidate> ofTexts = named(corpus, options, usual, "texts");
         if (corpus.standalone() || !options.recipes().isEmpty()) {
             return new Candidates(ofTexts, List.of());
         }
-        List<Candidate> withLayout = named(options, usual, "articles");
+        List<Candidate> withLayout = named(corpus, options, usual, "articles");
         return CleaningLabels.areStandard(corpus)
                 ? new Candidates(withLayout, List.of())
                 : new Candidates(ofTexts, withLayout);
@@ -87,7 +87,7 @@ public record Candidates(List<Candidate> preferred, List<Candidate> challengers)
         Candidate usual = DefaultSettings.forTexts(
                 corpus.texts(), corpus.labels().size(), encoder.isPresent() ? Optional.empty() : options.vectors());
         if (!options.hasDefaultMethod()) {
-            return named(options, usual.trainer(), "words");
+            return named(corpus.texts(), options, usual.trainer(), "words");
         }
         List<Candidate> all = new ArrayList<>();
         encoder.ifPresent(own -> all.addAll(
@@ -110,14 +110,16 @@ public record Candidates(List<Candidate> preferred, List<Candidate> challengers)
     }
 
     /** Combines each named recipe with each named trainer. A default stands in if the options name none. */
-    private static List<Candidate> named(TrainingOptions options, TrainerSpec defaultTrainer, String defaultRecipe) {
+    private static List<Candidate> named(
+            Corpus corpus, TrainingOptions options, TrainerSpec defaultTrainer, String defaultRecipe) {
         List<TrainerSpec> trainers = options.trainers().isEmpty() ? List.of(defaultTrainer) : options.trainers();
         List<NamedRecipe> recipes = options.recipes().isEmpty()
                 ? List.of(new NamedRecipe(
                         defaultRecipe, Recipe.named(defaultRecipe).orElseThrow()))
                 : options.recipes();
         List<Candidate> all = new ArrayList<>();
-        for (NamedRecipe recipe : recipes) {
+        for (NamedRecipe given : recipes) {
+            NamedRecipe recipe = options.encoder().isPresent() ? given : DefaultSettings.sizedFor(corpus, given);
             trainers.forEach(trainer -> all.add(withVectors(trainer, recipe, options.vectors())));
         }
         return all;

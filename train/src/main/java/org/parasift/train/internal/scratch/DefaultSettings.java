@@ -19,6 +19,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.NamedRecipe;
 
 /**
  * Derives the settings of the default learner from the size of the data. It is a linear SVM on the tf-idf of words and word pairs,
@@ -79,18 +80,39 @@ public final class DefaultSettings {
 
     private static Candidate of(Corpus corpus, int labels, Recipe words, String name, Optional<VectorTable> vectors) {
         List<Example> rows = corpus.counted();
-        long chars = rows.stream().mapToLong(row -> row.text().length()).sum();
+        long chars = chars(rows);
         TrainerSpec svm = trainer(labels, rows.size(), chars);
         if (vectors.isEmpty() && (rows.size() > MAX_ROWS_FOR_VECTORS || chars > MAX_CHARS_FOR_VECTORS)) {
             return new Candidate(svm, words.with(Weighting.TFIDF), name);
         }
+        return new Candidate(
+                svm, withVectors(words, rows, vectors.orElseGet(VectorTable::builtIn)), name + Recipe.WITH_VECTORS);
+    }
+
+    /** Gives the names that the default learner reports, such as {@code texts+vectors}, the features that it would use. */
+    static NamedRecipe sizedFor(Corpus corpus, NamedRecipe given) {
+        Recipe recipe =
+                switch (given.name()) {
+                    case "texts" + Recipe.WITH_VECTORS ->
+                        withVectors(Recipe.texts(), corpus.counted(), VectorTable.builtIn());
+                    case "articles" + Recipe.WITH_VECTORS ->
+                        withVectors(Recipe.articles(), corpus.counted(), VectorTable.builtIn());
+                    default -> given.recipe();
+                };
+        return new NamedRecipe(given.name(), recipe);
+    }
+
+    private static Recipe withVectors(Recipe words, List<Example> rows, VectorTable vectors) {
         List<FeatureFamily> families = new ArrayList<>(words.families());
         if (privateWords(rows) > MANY_PRIVATE_WORDS) {
             families.add(new CharGrams(Orders.of(2, 3, 4)));
         }
-        families.add(new VectorColumns(vectors.orElseGet(VectorTable::builtIn), vectorLength(chars), true));
-        return new Candidate(
-                svm, new Recipe(words.tailorings(), families, Weighting.TFIDF), name + Recipe.WITH_VECTORS);
+        families.add(new VectorColumns(vectors, vectorLength(chars(rows)), true));
+        return new Recipe(words.tailorings(), families, Weighting.TFIDF);
+    }
+
+    private static long chars(List<Example> rows) {
+        return rows.stream().mapToLong(row -> row.text().length()).sum();
     }
 
     /** Estimates the fraction of the words that are long enough to have parts, and not in the public vocabulary. */
