@@ -38,10 +38,13 @@ import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Suggestion;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.OldTreeModels;
+import org.parasift.train.internal.tuning.UserThresholds;
 import picocli.CommandLine.Option;
 
 /** Options that select the text model, its thresholds, its topic filter and site templates. */
@@ -73,6 +76,14 @@ public final class ModelOption {
             description = "Drop paragraphs whose spam probability is at least P; lower values remove more boilerplate,"
                     + " and more story text (default: the model's).")
     private @Nullable Double dropThreshold;
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "LABEL=P",
+            converter = LabelValue.Threshold.class,
+            description = "Predict LABEL if its probability is at least P, and never below. Repeatable."
+                    + " A model that the command writes remembers it.")
+    private List<LabelValue> thresholds = new ArrayList<>();
 
     @Option(
             names = "--drop-label",
@@ -163,6 +174,20 @@ public final class ModelOption {
         }
     }
 
+    /** Sets the values of {@code --threshold}, for a command that has this option itself. */
+    public ModelOption withThresholdValues(List<LabelValue> values) {
+        thresholds = values;
+        return this;
+    }
+
+    public boolean hasThresholds() {
+        return !thresholds.isEmpty();
+    }
+
+    public boolean hasDropLabels() {
+        return !dropLabels.isEmpty();
+    }
+
     public boolean hasDropThreshold() {
         return dropThreshold != null;
     }
@@ -170,6 +195,16 @@ public final class ModelOption {
     /** Returns the options for a model that is to be trained with these labels, or throws {@link IllegalArgumentException}. */
     public LabelOptions labelOptions(List<String> labels, boolean allowsThresholds) {
         return new LabelOptions(allowsThresholds && !mostProbable, DropLabels.resolve(dropLabels, labels));
+    }
+
+    /** Returns the options for a model that is to be trained on this data, or throws {@link IllegalArgumentException}. */
+    public LabelOptions labelOptions(TrainingData data) {
+        List<String> labels = data.multiLabel().map(MultiLabelCorpus::labels).orElseGet(data.corpus()::labels);
+        return new LabelOptions(
+                !mostProbable,
+                DropLabels.resolve(dropLabels, labels),
+                LabelValue.thresholds(thresholds)
+                        .resolve("--threshold", labels, data.multiLabel().isPresent()));
     }
 
     /** Returns the model's name for messages. */
@@ -199,7 +234,8 @@ public final class ModelOption {
             Recipe recipe = MultiLabelModelImpl.of(read.model()).recipe();
             recipe.encoder().ifPresent(own -> own.searchNear(Objects.requireNonNull(model)));
             applyEncoderOption(recipe, console);
-            return Optional.of(read);
+            return Optional.of(
+                    MultiLabelClassifier.of(thresholds(read.labels(), true).applyTo(read.model())));
         } catch (ModelFormatException e) {
             throw new ModelFormatException(shown() + ": " + e.getMessage(), e);
         }
@@ -251,7 +287,8 @@ public final class ModelOption {
         read = keepUnrelated ? read.keepUnrelated() : read;
         read = anyTopic ? read.anySubject() : read;
         read = mostProbable ? read.withLabelThresholds(List.of()) : read;
-        read = namesLabelOfData && CleaningLabels.applyTo(read) ? read : ModelImpl.of(withDropLabels(read));
+        boolean awaitsData = namesLabelOfData && CleaningLabels.applyTo(read);
+        read = awaitsData ? read : ModelImpl.of(withThresholds(withDropLabels(read)));
         cleaningRefusal = DropLabelRequirement.refusal(
                         read.manifest(),
                         read.labels(),
@@ -275,7 +312,7 @@ public final class ModelOption {
         return cleaningRefusal;
     }
 
-    /** Makes reading leave {@code --drop-label} to {@link #forLabels} if the model is a news model. */
+    /** Makes reading leave {@code --drop-label} and {@code --threshold} to {@link #forLabels} if the model is a news model. */
     public ModelOption forLabelledData() {
         namesLabelOfData = true;
         return this;
@@ -286,6 +323,10 @@ public final class ModelOption {
      * model stays as it is.
      */
     public Model forLabels(Model read, Corpus data, Console console) {
+        return withThresholds(named(read, data, console));
+    }
+
+    private Model named(Model read, Corpus data, Console console) {
         List<String> labels = data.spelledLike(read.labels()).labels();
         if (!CleaningLabels.applyTo(read) || read.labels().containsAll(labels)) {
             return withDropLabels(read);
@@ -307,6 +348,21 @@ public final class ModelOption {
     private Model withDropLabels(Model read) {
         try {
             return dropLabels.isEmpty() ? read : read.withDropLabels(DropLabels.resolve(dropLabels, read.labels()));
+        } catch (IllegalArgumentException e) {
+            throw new NoModelException(shown() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Applies {@code --threshold}, which moves the drop threshold too unless {@code --drop-threshold} sets that. */
+    public Model withThresholds(Model read) {
+        return thresholds.isEmpty()
+                ? read
+                : withDropThreshold(thresholds(read.labels(), false).applyTo(read));
+    }
+
+    private UserThresholds thresholds(List<String> labels, boolean isMultiLabel) {
+        try {
+            return LabelValue.thresholds(thresholds).resolve("--threshold", labels, isMultiLabel);
         } catch (IllegalArgumentException e) {
             throw new NoModelException(shown() + ": " + e.getMessage(), e);
         }
@@ -440,13 +496,15 @@ public final class ModelOption {
                 + (ModelImpl.of(model).cleansOtherLanguages() ? " languages" : "")
                 + (ModelImpl.of(model).removesUnrelated() ? " unrelated" : "")
                 + (model.labelThresholds().isEmpty() ? "" : " labels " + model.labelThresholds())
+                + (model.thresholds().isEmpty() ? "" : " thresholds " + model.thresholds())
                 + (model.dropLabels().size() < 2 ? "" : " drops " + model.dropLabels())
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }
 
     /** Returns a short string that identifies a multi-label model. */
     public static String fingerprint(MultiLabelModel model) {
-        return checksum(model.manifest() + " " + model.threshold());
+        return checksum(model.manifest() + " " + model.threshold()
+                + (model.thresholds().isEmpty() ? "" : " " + model.thresholds()));
     }
 
     private static String checksum(SiteTemplates templates) {

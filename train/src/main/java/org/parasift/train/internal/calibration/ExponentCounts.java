@@ -7,12 +7,9 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.metrics.LabelIndex;
 
-/** The labels that the thresholds of each exponent give the rows of one fold, and their counts for the macro F1. */
+/** The counts for the macro F1 of the labels that the thresholds of each exponent give the rows of one fold. */
 final class ExponentCounts {
     private final List<LabelThresholds> candidates;
-
-    /** The selected label, by row and then by step. */
-    private final int[][] selected;
 
     // Both are indexed by step and label. F1 is twice the first divided by the second.
     final int[][] correct;
@@ -21,20 +18,15 @@ final class ExponentCounts {
     /** Takes the thresholds of each step, by ascending exponent. */
     ExponentCounts(List<Prediction> rows, List<String> labels, List<LabelThresholds> candidates) {
         this.candidates = candidates;
-        selected = new int[rows.size()][candidates.size()];
         correct = new int[candidates.size()][labels.size()];
         actualOrPredicted = new int[candidates.size()][labels.size()];
         LabelIndex index = new LabelIndex(labels);
         double[] probabilities = new double[labels.size()];
-        int next = 0;
+        int[] byStep = new int[candidates.size()];
         for (Prediction row : rows) {
             FloatList.copy(row.probabilities(), probabilities);
-            count(index.of(row.example().label()), probabilities, selected[next++]);
+            count(index.of(row.example().label()), probabilities, byStep);
         }
-    }
-
-    int selected(int row, int step) {
-        return selected[row][step];
     }
 
     private void count(int actual, double[] probabilities, int[] byStep) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.math.weights.FixedThresholds;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.train.internal.solver.IsotonicRegression;
@@ -74,11 +75,16 @@ public record MultiLabelCalibration(double slope, double[] offsets, LabelRule ru
                 platt.slope(), offsets, new LabelRule(threshold, atLeastOne), shifted.isotonic(platt));
     }
 
+    /** Returns a copy whose rule has thresholds of the user's. */
+    public MultiLabelCalibration with(FixedThresholds fixed) {
+        return new MultiLabelCalibration(slope, offsets, rule.withFixed(fixed), curve);
+    }
+
     /** Returns the indices of the labels that raw scores select. */
     public int[] select(float[] raw) {
         double[] scores = new double[raw.length];
         Arrays.setAll(scores, label -> slope * raw[label] + offsets[label]);
-        return rule.select(scores);
+        return rule.select(scores, score -> curve.apply(Logistic.of(score)));
     }
 
     /** Returns 0 for the most frequent label and 1 for a label with one text, on a logarithmic scale. */

@@ -10,11 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.math.weights.FixedThresholds;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.metrics.LabelIndex;
 import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.tuning.UserThresholds;
 
 /**
  * Selects label thresholds for macro F1 on held-out folds.
@@ -26,9 +29,12 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * <p>A penalty favours the exponent 0.75 while the rarest label has few rows. An exponent is never selected if it scores
  * below the most probable label, and labels of similar frequency get no thresholds.
  *
- * @param predictions the held-out predictions, each fold labelled with an exponent that was selected on the others
+ * @param thresholds the selected ones, and those of the user
+ * @param predictions the held-out predictions, each fold labelled with the user's thresholds, and an exponent that was selected on
+ *     the others
  */
-public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predictions, Optional<String> method) {
+public record ThresholdChoice(
+        LabelThresholds thresholds, UserThresholds ofUser, List<Prediction> predictions, Optional<String> method) {
 
     /** The exponents are 0, 1 and the multiples of 1 / STEPS between them. */
     private static final int STEPS = 20;
@@ -45,34 +51,43 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
 
     /** Selects thresholds, if the options ask for them. The labels are in the order of the probabilities. */
     public static ThresholdChoice of(List<List<Prediction>> folds, List<String> labels, LabelOptions options) {
+        UserThresholds ofUser = options.thresholds();
+        FixedThresholds fixed = ofUser.indexedBy(labels);
         if (!options.choosesThresholds() || folds.size() < 2) {
+            LabelThresholds rule = new LabelThresholds(List.of(), fixed);
+            List<Prediction> rows = folds.stream().flatMap(List::stream).toList();
             return new ThresholdChoice(
-                    LabelThresholds.NONE, folds.stream().flatMap(List::stream).toList(), Optional.empty());
+                    rule, ofUser, fixed.isEmpty() ? rows : labelled(rows, rule, labels), Optional.empty());
         }
         Search search = new Search(folds, labels);
         List<Prediction> predictions = new ArrayList<>();
         for (int fold = 0; fold < folds.size(); fold++) {
-            int step = search.bestStep(fold);
-            int index = 0;
-            for (Prediction row : folds.get(fold)) {
-                predictions.add(
-                        withLabel(row, labels.get(search.counts.get(fold).selected(index++, step))));
-            }
+            predictions.addAll(labelled(folds.get(fold), search.thresholds(search.bestStep(fold), fixed), labels));
         }
         int best = search.bestStep(-1);
         String method = "chosen for macro F1: label frequencies to the power of " + exponent(best);
-        return new ThresholdChoice(search.candidates.get(best), predictions, Optional.of(method));
+        return new ThresholdChoice(search.thresholds(best, fixed), ofUser, predictions, Optional.of(method));
     }
 
     /** Stores the thresholds in a model, and their method in its manifest. */
     public Model applyTo(Model model) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         method.ifPresent(text -> manifest.put(LabelOptions.THRESHOLDS, text));
-        return model.withLabelThresholds(thresholds.values()).withManifest(manifest);
+        return ofUser.applyTo(model.withLabelThresholds(thresholds.values()).withManifest(manifest));
     }
 
     private static double exponent(int step) {
         return (double) step / STEPS;
+    }
+
+    private static List<Prediction> labelled(List<Prediction> rows, LabelThresholds rule, List<String> labels) {
+        double[] probabilities = new double[labels.size()];
+        List<Prediction> labelled = new ArrayList<>(rows.size());
+        for (Prediction row : rows) {
+            FloatList.copy(row.probabilities(), probabilities);
+            labelled.add(withLabel(row, labels.get(rule.select(probabilities))));
+        }
+        return labelled;
     }
 
     private static Prediction withLabel(Prediction row, String label) {
@@ -99,14 +114,18 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
                 }
             }
             for (int step = 0; step <= STEPS; step++) {
-                candidates.add(thresholds(exponent(step)));
+                candidates.add(ofExponent(exponent(step)));
             }
             counts = folds.parallelStream()
                     .map(fold -> new ExponentCounts(fold, labels, candidates))
                     .toList();
         }
 
-        private LabelThresholds thresholds(double exponent) {
+        LabelThresholds thresholds(int step, FixedThresholds fixed) {
+            return new LabelThresholds(candidates.get(step).values(), fixed);
+        }
+
+        private LabelThresholds ofExponent(double exponent) {
             double[] powers = Arrays.stream(frequencies)
                     .mapToDouble(rows -> StrictMath.pow((double) rows, exponent))
                     .toArray();

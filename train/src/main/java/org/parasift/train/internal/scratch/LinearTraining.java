@@ -146,12 +146,11 @@ public record LinearTraining(
     private static Model withDropRule(Model model, ThresholdChoice thresholds, LabelOptions labels) {
         DecisionPolicy policy = model.policy();
         int spam = model.labels().indexOf(policy.dropLabel());
-        Model ruled = spam < 0
-                ? model
-                : model.withPolicy(new DecisionPolicy(
-                        policy.dropLabel(),
-                        policy.review(),
-                        thresholds.thresholds().dropThreshold(spam)));
+        Model ruled = model;
+        if (spam >= 0) {
+            double drop = thresholds.thresholds().dropThreshold(spam, model.labels().size());
+            ruled = model.withPolicy(new DecisionPolicy(policy.dropLabel(), Math.min(policy.review(), drop), drop));
+        }
         return labels.dropLabels().isEmpty() ? ruled : ruled.withDropLabels(labels.dropLabels());
     }
 

@@ -2,15 +2,15 @@ package org.parasift.train.internal.tuning;
 
 import java.util.List;
 import java.util.Map;
-import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * Says how a trained model is to use its labels.
  *
  * @param choosesThresholds whether training selects label thresholds; otherwise the most probable label is predicted
  * @param dropLabels the labels that cleaning removes; if empty, it removes {@code spam}
+ * @param thresholds these take precedence over the selected ones
  */
-public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
+public record LabelOptions(boolean choosesThresholds, List<String> dropLabels, UserThresholds thresholds) {
 
     public static final LabelOptions DEFAULT = new LabelOptions(true, List.of());
     public static final LabelOptions MOST_PROBABLE = new LabelOptions(false, List.of());
@@ -25,42 +25,44 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
         dropLabels = List.copyOf(dropLabels);
     }
 
+    /** Creates options without thresholds of the user's. */
+    public LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
+        this(choosesThresholds, dropLabels, UserThresholds.NONE);
+    }
+
+    public LabelOptions withDropLabels(List<String> other) {
+        return new LabelOptions(choosesThresholds, other, thresholds);
+    }
+
+    public LabelOptions withThresholds(UserThresholds other) {
+        return new LabelOptions(choosesThresholds, dropLabels, other);
+    }
+
+    /** Returns a copy with which training selects no thresholds. Those of the user still apply. */
+    public LabelOptions withoutSelection() {
+        return new LabelOptions(false, dropLabels, thresholds);
+    }
+
     /** Returns whether the run that wrote a manifest selected label thresholds. */
     public static boolean hasSelectedThresholds(Map<String, String> manifest) {
         return !manifest.getOrDefault(THRESHOLDS, NO_THRESHOLDS).equals(NO_THRESHOLDS);
     }
 
     /**
-     * Finds the given names among some labels. Unless a label matches exactly, case is ignored, and {@code 1} equals {@code 1.0}.
+     * Finds the labels to drop among some labels, as {@link LabelSpelling#find} does.
      *
      * @param option the name of the option in messages
      * @throws IllegalArgumentException if a name is unknown, or no label would be kept
      */
     public static List<String> resolve(String option, List<String> given, List<String> labels) {
+        String advice = option.startsWith("--") ? "; repeat the option for several" : "";
         List<String> found = given.stream()
-                .map(name -> resolve(option, name, labels))
+                .map(name -> LabelSpelling.find(option, name, labels, advice))
                 .distinct()
                 .toList();
         if (found.size() == labels.size()) {
             throw new IllegalArgumentException(option + " names every label (expected at least one to keep)");
         }
         return found;
-    }
-
-    private static String resolve(String option, String name, List<String> labels) {
-        if (labels.contains(name)) {
-            return name;
-        }
-        return labels.stream()
-                .filter(label -> withoutZeroFraction(label).equalsIgnoreCase(withoutZeroFraction(name)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(option + " " + MalformedDataException.quote(name)
-                        + " (expected one of " + String.join(", ", labels)
-                        + (option.startsWith("--") ? "; repeat the option for several)" : ")")));
-    }
-
-    /** pandas writes a column of integers as floats if it has gaps. */
-    private static String withoutZeroFraction(String label) {
-        return label.replaceFirst("^(-?[0-9]+)\\.0+$", "$1");
     }
 }

@@ -1,0 +1,60 @@
+package org.parasift.cli.command;
+
+import java.util.List;
+import java.util.function.Function;
+import org.parasift.train.internal.tuning.UserThresholds;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The value of an option that is written as {@code LABEL=NUMBER}.
+ *
+ * @param label as the user spelled it; empty if the option has only a number
+ */
+public record LabelValue(String label, double value) {
+    /** Collects the values of {@code --threshold}. Of several for one label, the last applies. */
+    public static UserThresholds thresholds(List<LabelValue> values) {
+        UserThresholds all = UserThresholds.NONE;
+        for (LabelValue one : values) {
+            all = all.with(one.label, one.value);
+        }
+        return all;
+    }
+
+    /** A label with a probability: {@code sport=0.8}. */
+    public static final class Threshold implements ITypeConverter<LabelValue> {
+        @Override
+        public LabelValue convert(String value) {
+            return parse(requireLabel(value), new OptionValues.Probability()::convert);
+        }
+    }
+
+    /** A label with a fraction strictly between 0 and 1. */
+    public static final class Share implements ITypeConverter<LabelValue> {
+        @Override
+        public LabelValue convert(String value) {
+            return parse(requireLabel(value), new OptionValues.Share()::convert);
+        }
+    }
+
+    /** Such a fraction, with or without a label. */
+    public static final class ShareOfAny implements ITypeConverter<LabelValue> {
+        @Override
+        public LabelValue convert(String value) {
+            return parse(value.contains("=") ? requireLabel(value) : value, new OptionValues.Share()::convert);
+        }
+    }
+
+    private static String requireLabel(String value) {
+        if (value.lastIndexOf('=') < 1) {
+            throw new TypeConversionException("'" + value + "' (expected a label and a number, such as sport=0.8)");
+        }
+        return value;
+    }
+
+    /** A label may contain {@code =} itself. */
+    private static LabelValue parse(String value, Function<String, Double> number) {
+        int sign = value.lastIndexOf('=');
+        return new LabelValue(value.substring(0, Math.max(0, sign)), number.apply(value.substring(sign + 1)));
+    }
+}
