@@ -25,7 +25,8 @@ public record LabelValue(String label, double value) {
     public static final class Threshold implements ITypeConverter<LabelValue> {
         @Override
         public LabelValue convert(String value) {
-            return parse(requireLabel(value), new OptionValues.Probability()::convert);
+            String advice = "; a number alone suits --drop-threshold and --topic-threshold";
+            return parse(requireLabel(value, advice), new OptionValues.Probability()::convert);
         }
     }
 
@@ -33,7 +34,7 @@ public record LabelValue(String label, double value) {
     public static final class Share implements ITypeConverter<LabelValue> {
         @Override
         public LabelValue convert(String value) {
-            return parse(requireLabel(value), new OptionValues.Share()::convert);
+            return parse(requireLabel(value, ""), new OptionValues.Share()::convert);
         }
     }
 
@@ -41,13 +42,13 @@ public record LabelValue(String label, double value) {
     public static final class ShareOfAny implements ITypeConverter<LabelValue> {
         @Override
         public LabelValue convert(String value) {
-            return parse(value.contains("=") ? requireLabel(value) : value, new OptionValues.Share()::convert);
+            return parse(value.contains("=") ? requireLabel(value, "") : value, new OptionValues.Share()::convert);
         }
     }
 
-    private static String requireLabel(String value) {
+    private static String requireLabel(String value, String advice) {
         if (value.lastIndexOf('=') < 1) {
-            throw new TypeConversionException("'" + value + "' (expected a label and a number, such as sport=0.8)");
+            throw new TypeConversionException("'" + value + "' (expected LABEL=NUMBER, such as sport=0.8" + advice + ")");
         }
         return value;
     }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.cli.command.HelpLayout;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.internal.stream.Suggestion;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,14 +22,8 @@ public final class Hints {
     private static final Map<String, String> COMMANDS =
             Map.of("test", "evaluate", "score", "evaluate", "supervised", "train", "fit", "train");
 
-    /** What {@code --threshold} may mean. Each command has some of these. */
-    private static final List<String> THRESHOLDS = List.of(
-            "--drop-threshold",
-            "--min-kept",
-            "--min-precision",
-            "--recall",
-            "--all-probabilities",
-            "--topic-threshold");
+    /** What {@code --threshold} means in a command that lacks it. */
+    private static final String RECALL = "--recall";
 
     /** The first bytes of every model file. */
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'S', 'M'};
@@ -44,20 +37,11 @@ public final class Hints {
 
     /** Returns such a question for an unknown option of a command. */
     public static String forOption(String typed, CommandSpec command) {
-        List<String> meant = typed.equals("--threshold") ? thresholds(command) : List.of();
+        Set<String> options = command.optionsMap().keySet();
         return Suggestion.question(
-                meant.isEmpty()
-                        ? Suggestion.of(typed, command.optionsMap().keySet())
-                        : Optional.of(String.join(" or ", meant)));
-    }
-
-    /** Leaves out the options that a command has only to refuse them. */
-    private static List<String> thresholds(CommandSpec command) {
-        List<String> shown = HelpLayout.groups(command).values().stream()
-                .flatMap(List::stream)
-                .map(option -> option.names()[0])
-                .toList();
-        return THRESHOLDS.stream().filter(shown::contains).toList();
+                typed.equals("--threshold") && options.contains(RECALL)
+                        ? Optional.of(RECALL)
+                        : Suggestion.of(typed, options));
     }
 
     /**

@@ -29,9 +29,7 @@ class HintsTest {
         "test model.bin data.csv,           evaluate",
         "help test,                         evaluate",
         "supervised,                        train",
-        "clean - --threshold 0.5,           --drop-threshold or --topic-threshold",
-        "evaluate data.csv --threshold=0.5, --drop-threshold or --topic-threshold",
-        "predict - --threshold 0.5,         --all-probabilities or --topic-threshold",
+        "train-topic - --threshold 0.5,     --recall",
         "clean - --treads 2,                --threads"
     })
     void anUnknownNameGetsItsEquivalent(String line, String meant) {

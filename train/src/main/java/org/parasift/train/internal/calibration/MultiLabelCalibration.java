@@ -83,8 +83,21 @@ public record MultiLabelCalibration(double slope, double[] offsets, LabelRule ru
     /** Returns the indices of the labels that raw scores select. */
     public int[] select(float[] raw) {
         double[] scores = new double[raw.length];
-        Arrays.setAll(scores, label -> slope * raw[label] + offsets[label]);
-        return rule.select(scores, score -> curve.apply(Logistic.of(score)));
+        Arrays.setAll(scores, label -> score(raw, label));
+        return rule.select(scores, this::probability);
+    }
+
+    /** Returns the probability of the label with this index. */
+    public double probability(float[] raw, int label) {
+        return probability(score(raw, label));
+    }
+
+    private double probability(double score) {
+        return curve.apply(Logistic.of(score));
+    }
+
+    private double score(float[] raw, int label) {
+        return slope * raw[label] + offsets[label];
     }
 
     /** Returns 0 for the most frequent label and 1 for a label with one text, on a logarithmic scale. */

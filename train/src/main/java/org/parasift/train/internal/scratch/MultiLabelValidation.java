@@ -12,11 +12,13 @@ import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.internal.calibration.HeldOutLabelScores;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
 import org.parasift.train.internal.fit.BinaryRelevance;
 import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.tuning.UserThresholds;
 
 /**
  * The cross-validation of one trainer and recipe on multi-label data.
@@ -24,12 +26,14 @@ import org.parasift.train.internal.options.Candidate;
  * @param onAll gives the fit on all texts
  * @param calibration the thresholds and scaling that the held-out scores suggest
  * @param scores those of the labels that the held-out texts get with that calibration
+ * @param predictions lists those labels for every text
  */
 public record MultiLabelValidation(
         Candidate candidate,
         Supplier<BinaryRelevance.Fit> onAll,
         MultiLabelCalibration calibration,
-        MultiLabelScores scores) {
+        MultiLabelScores scores,
+        Supplier<HeldOutPredictions> predictions) {
 
     /** Further texts are not scored, which bounds the time of the search for thresholds. */
     private static final int MAX_HELD_OUT = 20_000;
@@ -41,6 +45,16 @@ public record MultiLabelValidation(
      */
     public static MultiLabelValidation of(
             MultiLabelCorpus corpus, Split split, Candidate candidate, long seed, IntConsumer progress) {
+        return of(corpus, split, candidate, UserThresholds.NONE, seed, progress);
+    }
+
+    public static MultiLabelValidation of(
+            MultiLabelCorpus corpus,
+            Split split,
+            Candidate candidate,
+            UserThresholds thresholds,
+            long seed,
+            IntConsumer progress) {
         BinaryRelevance.Validated validated = new BinaryRelevance(corpus, candidate.recipe())
                 .crossValidate(foldOfEachText(corpus, split), split.folds(), candidate.trainer(), seed, progress);
         List<Integer> texts = evenSample(corpus.size());
@@ -49,13 +63,18 @@ public record MultiLabelValidation(
                 texts.stream().map(text -> validated.heldOut()[text]).toList();
         List<int[]> indices =
                 actual.stream().map(labels -> indices(labels, corpus)).toList();
-        MultiLabelCalibration calibration =
-                MultiLabelCalibration.fit(new HeldOutLabelScores(scores, indices), support(corpus));
+        MultiLabelCalibration calibration = MultiLabelCalibration.fit(
+                        new HeldOutLabelScores(scores, indices), support(corpus))
+                .with(thresholds.indexedBy(corpus.labels()));
+        List<List<String>> predicted =
+                scores.stream().map(row -> select(corpus, calibration, row)).toList();
         return new MultiLabelValidation(
                 candidate,
                 validated.onAll(),
                 calibration,
-                MultiLabelScores.of(actual, predict(corpus, calibration, scores)));
+                MultiLabelScores.of(actual, predicted),
+                () -> HeldOutPredictions.of(
+                        corpus.labels(), corpus, text -> predict(corpus, calibration, validated.heldOut()[text])));
     }
 
     /** Returns the measure by which thresholds and candidates are selected: the mean of micro and macro F1. */
@@ -63,13 +82,17 @@ public record MultiLabelValidation(
         return (scores.microF1() + scores.macroF1()) / 2;
     }
 
-    private static List<List<String>> predict(
-            MultiLabelCorpus corpus, MultiLabelCalibration calibration, List<float[]> scores) {
-        return scores.stream()
-                .map(row -> Arrays.stream(calibration.select(row))
-                        .mapToObj(corpus.labels()::get)
-                        .toList())
+    private static List<String> select(MultiLabelCorpus corpus, MultiLabelCalibration calibration, float[] raw) {
+        return Arrays.stream(calibration.select(raw))
+                .mapToObj(corpus.labels()::get)
                 .toList();
+    }
+
+    private static HeldOutPredictions.Predicted predict(
+            MultiLabelCorpus corpus, MultiLabelCalibration calibration, float[] raw) {
+        return new HeldOutPredictions.Predicted(
+                select(corpus, calibration, raw),
+                label -> calibration.probability(raw, Collections.binarySearch(corpus.labels(), label)));
     }
 
     /** Returns the number of texts with each label. */
