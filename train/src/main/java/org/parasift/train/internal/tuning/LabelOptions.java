@@ -2,6 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.List;
 import java.util.Map;
+import org.parasift.train.corpus.Corpus;
 
 /**
  * Says how a trained model is to use its labels.
@@ -41,6 +42,11 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels, U
     /** Returns a copy with which training selects no thresholds. Those of the user still apply. */
     public LabelOptions withoutSelection() {
         return new LabelOptions(false, dropLabels, thresholds);
+    }
+
+    /** Articles of on-topic and spam get no selected thresholds, because their model is for cleaning. */
+    public LabelOptions suitedTo(Corpus corpus) {
+        return !corpus.standalone() && CleaningLabels.areStandard(corpus) ? withoutSelection() : this;
     }
 
     /** Returns whether the run that wrote a manifest selected label thresholds. */
