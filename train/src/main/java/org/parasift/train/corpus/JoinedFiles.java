@@ -22,10 +22,10 @@ import org.parasift.train.internal.wording.ReadLog;
 final class JoinedFiles {
     private JoinedFiles() {}
 
-    /** A paragraph of an article. Its label may depend on the rest of that article. */
-    private record Passage(String article, int paragraph) {
+    /** A paragraph of an article. Its label may depend on the rest of that article, or on its feature columns. */
+    private record Passage(String article, int paragraph, Map<String, String> columns) {
         static Passage of(Example row) {
-            return new Passage(row.article().text(), row.paragraph());
+            return new Passage(row.article().text(), row.paragraph(), row.metadata().columns());
         }
     }
 

@@ -1,4 +1,5 @@
 package org.parasift.train.eval;
+import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,6 +104,9 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
             columns.add(new Column<>("article", row -> Cell.of(row.example().article().id())));
             columns.add(new Column<>("paragraph", row -> Cell.of(row.example().paragraph())));
         }
+        for (String name : ColumnFeatures.names(corpus)) {
+            add(columns, name, row -> row.metadata().columns().getOrDefault(name, ""));
+        }
         addIfUsed(columns, rows, "kind", Example::kind);
         addIfUsed(columns, rows, "sure", PredictionsTable::sure);
         addIfUsed(columns, rows, "site", Example::site);
@@ -113,6 +117,13 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
     private static void addIfUsed(
             List<Column<HeldOutRow>> columns, List<HeldOutRow> rows, String name, Function<Example, String> value) {
         if (rows.stream().anyMatch(row -> !value.apply(row.example()).isEmpty())) {
+            add(columns, name, value);
+        }
+    }
+
+    /** A feature column may have the name of another one, such as {@code site}, and is then written once. */
+    private static void add(List<Column<HeldOutRow>> columns, String name, Function<Example, String> value) {
+        if (columns.stream().noneMatch(column -> column.name().equalsIgnoreCase(name))) {
             columns.add(new Column<>(name, row -> Cell.of(value.apply(row.example()))));
         }
     }

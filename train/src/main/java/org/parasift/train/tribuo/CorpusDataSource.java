@@ -1,4 +1,6 @@
 package org.parasift.train.tribuo;
+import org.parasift.train.internal.tribuo.NamedFeatures;
+import org.parasift.features.FeatureExtractor;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +58,18 @@ public final class CorpusDataSource implements DataSource<Label> {
     }
 
     /**
+     * Creates a source for some rows with the features of an extractor, such as tf-idf that was fitted to the training texts.
+     * A Tribuo model does not store the IDF, so keep the extractor for {@link #examples(Article, FeatureExtractor)}.
+     *
+     * @param corpus the labelled data
+     * @param rows rows of that corpus; unsure ones are skipped
+     * @param features the extractor
+     */
+    public CorpusDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureExtractor features) {
+        this.source = new RowDataSource(corpus, rows, features);
+    }
+
+    /**
      * Creates a source with one example for each text, in order. Unlike the file readers, it skips no row and merges no labels.
      *
      * <pre>{@code
@@ -71,6 +85,30 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @throws NullPointerException if an element is null; the message has its index
      */
     public static CorpusDataSource of(List<String> texts, List<String> labels, FeatureRecipe recipe) {
+        return new CorpusDataSource(corpusOf(texts, labels), recipe);
+    }
+
+    /**
+     * Creates a source like {@link #of(List, List, FeatureRecipe)}, with the features of an extractor.
+     *
+     * <pre>{@code
+     * FeatureExtractor tfIdf = FeatureRecipe.texts().fit(texts);
+     * var dataset = new MutableDataset<>(CorpusDataSource.of(texts, labels, tfIdf));
+     * }</pre>
+     *
+     * @param texts the texts
+     * @param labels the label of each text
+     * @param features the extractor, which test data must share with the training data
+     * @return the source
+     * @throws IllegalArgumentException if the lists differ in length, or a text or label is blank
+     * @throws NullPointerException if an element is null; the message has its index
+     */
+    public static CorpusDataSource of(List<String> texts, List<String> labels, FeatureExtractor features) {
+        Corpus corpus = corpusOf(texts, labels);
+        return new CorpusDataSource(corpus, corpus.counted(), features);
+    }
+
+    private static Corpus corpusOf(List<String> texts, List<String> labels) {
         if (texts.size() != labels.size()) {
             throw new IllegalArgumentException(
                     texts.size() + " texts and " + labels.size() + " labels (expected lists of the same length)");
@@ -86,7 +124,7 @@ public final class CorpusDataSource implements DataSource<Label> {
                     ""));
         }
         List<Article> articles = rows.stream().map(row -> row.article()).toList();
-        return new CorpusDataSource(new Corpus("list", "list", true, articles, rows, new TreeMap<>(), 0), recipe);
+        return new Corpus("list", "list", true, articles, rows, new TreeMap<>(), 0);
     }
 
     private static String notBlank(String element, String list, int index) {
@@ -145,7 +183,18 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @return the examples
      */
     public static List<Example<Label>> examples(Article article, FeatureRecipe recipe) {
-        return RowDataSource.unlabelled(article, parsed(recipe));
+        return RowDataSource.unlabelled(article, NamedFeatures.compile(parsed(recipe)));
+    }
+
+    /**
+     * Returns one unlabelled example per paragraph, in order, for a model that was trained on the features of an extractor.
+     *
+     * @param article the article to classify
+     * @param features the extractor of the training data
+     * @return the examples
+     */
+    public static List<Example<Label>> examples(Article article, FeatureExtractor features) {
+        return RowDataSource.unlabelled(article, NamedFeatures.compile(features));
     }
 
     @Override

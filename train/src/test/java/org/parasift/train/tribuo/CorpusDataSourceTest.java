@@ -1,4 +1,5 @@
 package org.parasift.train.tribuo;
+import org.parasift.features.FeatureExtractor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -101,6 +102,19 @@ class CorpusDataSourceTest {
         assertThatThrownBy(() -> CorpusDataSource.of(two, Arrays.asList("a", null), recipe))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessage("labels has null at index 1");
+    }
+
+    @Test
+    void aFittedExtractorFeedsADataset() {
+        List<String> texts = List.of("late goal wins", "goal after goal", "bank rates rise", "rates fall");
+        FeatureExtractor tfIdf = FeatureRecipe.texts().fit(texts);
+        var dataset = new MutableDataset<>(CorpusDataSource.of(texts, List.of("a", "a", "b", "b"), tfIdf));
+        tfIdf.extract(texts.get(1)).toMap().forEach((name, value) -> assertThat(dataset.getExample(1))
+                .anyMatch(feature -> feature.getName().equals(name) && feature.getValue() == value.doubleValue()));
+        List<Example<Label>> unseen = CorpusDataSource.examples(Article.of("", List.of("unknown rates")), tfIdf);
+        assertThat(unseen.getFirst()).noneMatch(feature -> feature.getName().contains("unknown"));
+        Model<Label> model = new SolverTrainer().train(dataset);
+        assertThat(model.predict(unseen.getFirst()).getOutput().getLabel()).isEqualTo("b");
     }
 
     @Test

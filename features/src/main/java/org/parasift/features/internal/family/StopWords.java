@@ -1,4 +1,5 @@
 package org.parasift.features.internal.family;
+import org.parasift.token.Token;
 
 import java.util.List;
 import org.parasift.features.internal.hash.KeyTable;
@@ -34,14 +35,18 @@ public record StopWords(List<String> words) implements FeatureFamily {
      * @throws IllegalArgumentException if a word is not exactly one token, and so could never match
      */
     public KeyTable hashes(Tokenizer tokenizer) {
-        for (String word : words) {
-            List<String> tokens =
-                    tokenizer.tokenize(word).stream().map(token -> token.text()).toList();
-            if (!tokens.equals(List.of(word))) {
-                throw new IllegalArgumentException(
-                        "stop word '" + word + "' (expected one token, but the tokenizer finds " + tokens + ")");
-            }
+        return KeyTable.of(words.stream()
+                .mapToLong(word -> Tokenizer.hash(token(word, tokenizer)))
+                .distinct()
+                .toArray());
+    }
+
+    private static String token(String word, Tokenizer tokenizer) {
+        List<String> tokens = tokenizer.tokenize(word).stream().map(Token::text).toList();
+        if (tokens.size() != 1) {
+            throw new IllegalArgumentException(
+                    "stop word '" + word + "' (expected one token, but the tokenizer finds " + tokens + ")");
         }
-        return KeyTable.of(words.stream().mapToLong(Tokenizer::hash).distinct().toArray());
+        return tokens.getFirst();
     }
 }

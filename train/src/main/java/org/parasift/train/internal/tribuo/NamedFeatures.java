@@ -1,4 +1,7 @@
 package org.parasift.train.internal.tribuo;
+import org.parasift.features.internal.sparse.IdfTable;
+import org.parasift.features.Idf;
+import org.parasift.features.FeatureExtractor;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +23,25 @@ public final class NamedFeatures {
     public static Extractor compile(Recipe recipe) {
         if (recipe.weighting().idf()) {
             throw new IllegalArgumentException(
-                    "recipe with idf=yes (expected idf=no; Tribuo's IDFTransformation can weight the data set)");
+                    "recipe with idf=yes (expected idf=no, or the FeatureExtractor that its fit method returns)");
         }
         return recipe.compile();
+    }
+
+    /** Returns the extractor that gives the same features as a public one, including any IDF. */
+    public static Extractor compile(FeatureExtractor fitted) {
+        Recipe recipe = Recipe.parse(fitted.recipe().text());
+        return fitted.idf().map(idf -> recipe.compile(table(idf))).orElseGet(recipe::compile);
+    }
+
+    private static IdfTable table(Idf idf) {
+        long[] keys = new long[idf.size()];
+        float[] weights = new float[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = idf.key(i);
+            weights[i] = idf.weight(i);
+        }
+        return IdfTable.of(keys, weights);
     }
 
     /** Returns a new list of the features with selected keys, sorted by name. */
@@ -34,7 +53,7 @@ public final class NamedFeatures {
         extractor.extract(page, paragraph, names);
         SortedMap<String, Double> values = new TreeMap<>();
         for (int i = 0; i < vector.size(); i++) {
-            if (selected.test(vector.key(i))) {
+            if (vector.value(i) != 0 && selected.test(vector.key(i))) {
                 values.merge(prefix + names.name(vector.key(i)), (double) vector.value(i), Double::sum);
             }
         }

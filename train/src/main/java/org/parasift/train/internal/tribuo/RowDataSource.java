@@ -1,4 +1,5 @@
 package org.parasift.train.internal.tribuo;
+import org.parasift.features.FeatureExtractor;
 
 import com.oracle.labs.mlrg.olcut.provenance.ObjectProvenance;
 import com.oracle.labs.mlrg.olcut.provenance.Provenance;
@@ -46,9 +47,19 @@ public final class RowDataSource implements DataSource<Label> {
     /** Creates a source whose examples have only the features with selected keys. */
     public RowDataSource(
             Corpus corpus, List<org.parasift.train.corpus.Example> rows, Recipe recipe, LongPredicate selected) {
+        this(corpus, rows, recipe.toString(), NamedFeatures.compile(recipe), selected);
+    }
+
+    /** Creates a source with the features of an extractor, which may have an IDF. */
+    public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureExtractor features) {
+        this(corpus, rows, features.recipe().text(), NamedFeatures.compile(features), key -> true);
+    }
+
+    private RowDataSource(
+            Corpus corpus, List<org.parasift.train.corpus.Example> rows, String recipe, Extractor extractor, LongPredicate selected) {
         this.selected = selected;
         this.rows = rows.stream().filter(row -> row.isCounted()).toList();
-        this.extractor = NamedFeatures.compile(recipe);
+        this.extractor = extractor;
         String files = corpus.sha256ByFile().toString().replace('\n', ' ');
         this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
     }
@@ -72,8 +83,7 @@ public final class RowDataSource implements DataSource<Label> {
     }
 
     /** Returns one unlabelled example per paragraph, with each feature under its name and its alias. */
-    public static List<Example<Label>> unlabelled(Article article, Recipe recipe) {
-        Extractor extractor = NamedFeatures.compile(recipe);
+    public static List<Example<Label>> unlabelled(Article article, Extractor extractor) {
         AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         return IntStream.range(0, article.paragraphs().size())
