@@ -24,6 +24,7 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.parts.template;
     exports org.parasift.classify.internal.parts.topic;
     exports org.parasift.classify.internal.parts.unrelated;
+    exports org.parasift.classify.internal.parts.words;
     exports org.parasift.classify.internal.text;
     exports org.parasift.classify.internal.text.duplicate;
     exports org.parasift.classify.internal.text.export;

@@ -34,6 +34,20 @@ public abstract class Model {
     /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
     public abstract List<String> featureColumns();
 
+    /**
+     * Lists the words that speak most for a label. A word's effect is what it adds to the label's score in an average
+     * training text of that label. It is reduced in proportion to how often the word occurs in the other texts, so a word
+     * that is equally common everywhere has none.
+     *
+     * <p>Training stores this ranking. It leaves out negligible words, and any that is in fewer than three training texts
+     * and not in the public vocabulary. For a model of an earlier release, the words are ranked by their weights.
+     *
+     * @param label one of the model's labels
+     * @return at most 50 words, the strongest first; none for trees and for the built-in model
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public abstract List<WordEffect> strongestWords(String label);
+
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();
 
@@ -152,6 +166,15 @@ public abstract class Model {
      * @return a copy, or this model if it has no topic filter
      */
     public abstract Model anySubject();
+
+    /**
+     * Moves the threshold of the topic filter.
+     *
+     * @param probability the probability of the topic below which an article is off-topic
+     * @return a copy
+     * @throws IllegalArgumentException if the model has no topic model, or the probability is out of range
+     */
+    public abstract Model withSubjectThreshold(double probability);
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
     public abstract Model keepOtherLanguages();

@@ -42,6 +42,15 @@ public abstract class MultiLabelModel {
     /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
     public abstract List<String> featureColumns();
 
+    /**
+     * Lists the words that speak most for a label, as {@link Model#strongestWords} does.
+     *
+     * @param label one of the model's labels
+     * @return at most 50 words, the strongest first; none for a model of an earlier release that has no word vectors
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public abstract List<WordEffect> strongestWords(String label);
+
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();
 

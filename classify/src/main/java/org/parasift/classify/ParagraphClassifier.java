@@ -178,6 +178,31 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Explains the score of any label for a single text, such as the label that it should have got.
+     *
+     * @param text the text, treated as one paragraph
+     * @param label the label that positive contributions support
+     * @return the prediction and the contributions to that label's score; a blank text has none
+     * @throws IllegalArgumentException if the model has no such label, or the text is HTML and {@code parasift-io} is absent
+     */
+    public Explanation explainText(String text, String label) {
+        return delegate.texts().explain(HtmlStrings.text(text), label);
+    }
+
+    /**
+     * Explains the score of any label for a single text with its feature columns.
+     *
+     * @param text the text, treated as one paragraph
+     * @param columns the cells by column name
+     * @param label the label that positive contributions support
+     * @return the prediction and the contributions to that label's score
+     * @throws IllegalArgumentException if the model has no such label, or a feature column is missing
+     */
+    public Explanation explainText(String text, Map<String, String> columns, String label) {
+        return delegate.texts(columns).explain(HtmlStrings.text(text), label);
+    }
+
+    /**
      * Classifies every paragraph of an article.
      *
      * @param article the article, for example from {@code ParagraphSplitter.split}

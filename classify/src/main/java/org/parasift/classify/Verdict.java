@@ -44,9 +44,11 @@ public record Verdict(
         return probabilities.of(ofLabel);
     }
 
-    /** Returns a text such as {@code spam 0.998 (DROP)}. */
+    /** Returns a text such as {@code spam 0.998 (DROP)}, or {@code sport 0.934} if other labels are simply kept. */
     @Override
     public String toString() {
-        return (label.isEmpty() ? "no label" : Probabilities.format(label, probability)) + " (" + decision + ")";
+        String prediction = label.isEmpty() ? "no label" : Probabilities.format(label, probability);
+        boolean isCleaning = decision != Decision.KEEP || probabilities.labels().contains("on-topic");
+        return isCleaning ? prediction + " (" + decision + ")" : prediction;
     }
 }

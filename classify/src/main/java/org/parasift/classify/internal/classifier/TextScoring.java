@@ -10,6 +10,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.text.LabelList;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -39,6 +40,14 @@ public final class TextScoring {
                 ? new Explanation(ofBlank(text), "", 0, 0, List.of())
                 : analyzers.use(
                         analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model));
+    }
+
+    /** Explains the score of one label, and throws {@link IllegalArgumentException} if the model has no such label. */
+    public Explanation explain(String text, String label) {
+        int index = LabelList.indexOf(label, model.labels());
+        return isBlank(text)
+                ? new Explanation(ofBlank(text), label, 0, 0, List.of())
+                : analyzers.use(analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model, index));
     }
 
     private static boolean isBlank(String text) {

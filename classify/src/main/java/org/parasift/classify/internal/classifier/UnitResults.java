@@ -1,12 +1,15 @@
 package org.parasift.classify.internal.classifier;
 
+import java.util.List;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Probabilities;
+import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
+import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.text.Paragraph;
 
 /** Copies results out of the reusable units of an analyzer, under the model's own names for its labels. */
@@ -34,5 +37,22 @@ final class UnitResults {
         return label.equals(own.label())
                 ? own
                 : new Explanation(own.verdict(), label, own.output(), own.score(), own.reasons());
+    }
+
+    /** Explains the score of the label with an index. Of two labels, each has the opposite score of the other. */
+    static Explanation explanation(Unit unit, Paragraph range, ModelImpl model, int label) {
+        UnitScores scores = unit.prediction.scores();
+        if (!scores.scorer().outputLayer().isBinary()) {
+            return scores.explain(verdict(unit, range, model), label);
+        }
+        Explanation own = explanation(unit, range, model);
+        String name = model.labels().get(label);
+        if (own.label().equals(name)) {
+            return own;
+        }
+        List<Reason> opposite = own.reasons().stream()
+                .map(reason -> new Reason(reason.feature(), reason.value(), -reason.contribution()))
+                .toList();
+        return new Explanation(own.verdict(), name, own.output(), -own.score(), opposite);
     }
 }

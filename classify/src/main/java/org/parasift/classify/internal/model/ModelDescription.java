@@ -8,11 +8,11 @@ import org.parasift.classify.internal.text.LabelList;
 final class ModelDescription {
     private ModelDescription() {}
 
-    static String of(Engine engine, Model model) {
+    static String of(Engine engine, Model model, boolean isCleaner) {
         StringJoiner parts = new StringJoiner("; ", "Model[", "]");
         parts.add(engine.description() + (engine.common().tuning() == null ? "" : ", fine-tuned"));
         parts.add("labels: " + LabelList.of(model.labels()));
-        if (!model.dropLabels().isEmpty()) {
+        if (isCleaner) {
             parts.add("drops: " + String.join(", ", model.dropLabels()));
         }
         if (engine.filtersTopic()) {

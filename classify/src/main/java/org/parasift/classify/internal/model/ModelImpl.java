@@ -14,6 +14,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
@@ -28,6 +29,10 @@ import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.parts.words.ContrastWeights;
+import org.parasift.classify.internal.parts.words.StrongestTerms;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
+import org.parasift.classify.internal.parts.words.WeightRanking;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
@@ -109,7 +114,7 @@ public final class ModelImpl extends Model {
 
     @Override
     public String toString() {
-        return ModelDescription.of(engine, this);
+        return ModelDescription.of(engine, this, isCleaner());
     }
 
     // Features and weights
@@ -166,7 +171,28 @@ public final class ModelImpl extends Model {
                 .withNames(WeightChanges.only(small.featureWeights().orElseThrow(), names()));
     }
 
-    /** Returns readable names of the highest-weighted features, by key. */
+    @Override
+    public List<WordEffect> strongestWords(String label) {
+        return StrongestTerms.words(strongestTerms(label));
+    }
+
+    /** Returns the {@link #strongestWords} among the other terms that speak for a label, such as those of its layout. */
+    public List<Term> strongestTerms(String label) {
+        int index = labelIndex(label);
+        return metadata.strongest()
+                .map(stored -> stored.byLabel().get(index))
+                .or(() -> engine.featureWeights()
+                        .map(weights -> new WeightRanking(pipeline.extractor(), new ContrastWeights(weights), names())
+                                .of(index)))
+                .orElse(List.of());
+    }
+
+    /** Stores a ranking whose labels are in the order of {@link #labels}. */
+    public ModelImpl withStrongestTerms(StrongestTerms terms) {
+        return with(metadata.withStrongest(new StrongestTerms(labelNames().reordered(terms.byLabel()))));
+    }
+
+    /** Returns the names that a model of an earlier release has for its highest-weighted features, by key. */
     public SortedMap<Long, String> names() {
         return metadata.names();
     }
@@ -242,7 +268,7 @@ public final class ModelImpl extends Model {
         }
         DecisionPolicy old = policy();
         if (!labels().contains(old.dropLabel())) {
-            throw new IllegalArgumentException("the model has no label '" + old.dropLabel() + "' to drop");
+            throw new IllegalArgumentException("the model has no label to drop (name one with withDropLabels)");
         }
         DecisionPolicy policy =
                 new DecisionPolicy(metadata.policy().dropLabel(), Math.min(old.review(), probability), probability);
@@ -252,6 +278,15 @@ public final class ModelImpl extends Model {
     @Override
     public List<String> dropLabels() {
         return labels().contains(policy().dropLabel()) ? labelRules().dropLabels(policy()) : List.of();
+    }
+
+    /**
+     * Returns whether the model is meant to remove text, so that messages may speak of spam and of decisions. A label that
+     * happens to be called {@code spam} is not enough.
+     */
+    public boolean isCleaner() {
+        return !dropLabels().isEmpty()
+                && (!options().requiresDropLabel() || labels().contains(LabelNames.STANDARD.story()));
     }
 
     @Override
@@ -382,7 +417,7 @@ public final class ModelImpl extends Model {
         return rescoredBy(requireNews().with(engine.newsParts().withTopic(corrected)));
     }
 
-    /** Moves the threshold of the topic model, and throws {@link IllegalArgumentException} if there is none. */
+    @Override
     public ModelImpl withSubjectThreshold(double probability) {
         if (topicFilter().isEmpty()) {
             throw new IllegalArgumentException("the model has no topic filter with a threshold");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.DecisionPolicy;
@@ -15,12 +16,14 @@ import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.ThresholdSection;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.parts.words.StrongestTerms;
 import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 
 /**
  * Holds the parts of a model that can be set after training.
  *
  * @param manifest the provenance, to which the options are added
+ * @param names the names of the highest-weighted features, which models had before they had {@code strongest}
  * @param labelNames what results call the labels; all other parts have the labels of {@link CommonParts}
  */
 public record ModelMetadata(
@@ -31,7 +34,8 @@ public record ModelMetadata(
         SortedMap<Long, String> names,
         List<SelfCheck> selfChecks,
         LabelRules labelRules,
-        LabelNames labelNames) {
+        LabelNames labelNames,
+        Optional<StrongestTerms> strongest) {
     public static final ModelMetadata NONE = new ModelMetadata(
             Calibration.NONE,
             DecisionPolicy.STANDARD,
@@ -40,7 +44,8 @@ public record ModelMetadata(
             new TreeMap<>(),
             List.of(),
             LabelRules.NONE,
-            LabelNames.STANDARD);
+            LabelNames.STANDARD,
+            Optional.empty());
 
     public ModelMetadata {
         manifest = Collections.unmodifiableSortedMap(options.writtenTo(manifest));
@@ -63,7 +68,8 @@ public record ModelMetadata(
                 file.optional("RULE", LabelRules::read)
                         .orElse(LabelRules.NONE)
                         .withFixed(ThresholdSection.read(file, labels)),
-                file.optional("ALIA", ModelMetadata::readLabelNames).orElse(LabelNames.STANDARD));
+                file.optional("ALIA", ModelMetadata::readLabelNames).orElse(LabelNames.STANDARD),
+                StrongestTerms.read(file, labels));
     }
 
     private static DecisionPolicy readPolicy(ModelReader from) {
@@ -98,11 +104,17 @@ public record ModelMetadata(
         }
         out.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(names, to::writeLong, to::writeText));
+        if (strongest.isPresent()) {
+            strongest.get().write(out);
+        }
         out.section("GOLD", to -> to.writeAll(selfChecks, check -> check.write(to)));
     }
 
     /** Returns the oldest format version that has these sections. */
     public int formatVersion() {
+        if (strongest.isPresent()) {
+            return StrongestTerms.VERSION;
+        }
         if (!labelRules.thresholds().fixed().isEmpty()) {
             return ThresholdSection.VERSION;
         }
@@ -124,41 +136,61 @@ public record ModelMetadata(
     }
 
     ModelMetadata withCalibration(Calibration other) {
-        return new ModelMetadata(other, policy, options, manifest, names, selfChecks, labelRules, labelNames);
+        return new ModelMetadata(
+                other, policy, options, manifest, names, selfChecks, labelRules, labelNames, strongest);
     }
 
     /** Replaces the policy. If it names another label, that is the only one to drop. */
     ModelMetadata withPolicy(DecisionPolicy other) {
         LabelRules rules =
                 other.dropLabel().equals(policy.dropLabel()) ? labelRules : labelRules.withFurtherDropLabels(List.of());
-        return new ModelMetadata(calibration, other, options, manifest, names, selfChecks, rules, labelNames);
+        return new ModelMetadata(
+                calibration, other, options, manifest, names, selfChecks, rules, labelNames, strongest);
     }
 
     ModelMetadata withLabelRules(LabelRules other) {
-        return new ModelMetadata(calibration, policy, options, manifest, names, selfChecks, other, labelNames);
+        return new ModelMetadata(
+                calibration, policy, options, manifest, names, selfChecks, other, labelNames, strongest);
     }
 
     ModelMetadata withLabelNames(LabelNames other) {
-        return new ModelMetadata(calibration, policy, options, manifest, names, selfChecks, labelRules, other);
+        return new ModelMetadata(
+                calibration, policy, options, manifest, names, selfChecks, labelRules, other, strongest);
     }
 
     ModelMetadata withOptions(ModelOptions other) {
-        return new ModelMetadata(calibration, policy, other, manifest, names, selfChecks, labelRules, labelNames);
+        return new ModelMetadata(
+                calibration, policy, other, manifest, names, selfChecks, labelRules, labelNames, strongest);
     }
 
     /** Replaces the manifest, and the options that the new one mentions. */
     ModelMetadata withManifest(Map<String, String> other) {
         SortedMap<String, String> entries = new TreeMap<>(other);
         return new ModelMetadata(
-                calibration, policy, options.updatedFrom(entries), entries, names, selfChecks, labelRules, labelNames);
+                calibration, policy, options.updatedFrom(entries), entries, names, selfChecks, labelRules, labelNames, strongest);
     }
 
     ModelMetadata withNames(Map<Long, String> other) {
         return new ModelMetadata(
-                calibration, policy, options, manifest, new TreeMap<>(other), selfChecks, labelRules, labelNames);
+                calibration, policy, options, manifest, new TreeMap<>(other), selfChecks, labelRules, labelNames, strongest);
+    }
+
+    /** Sets the ranking, which makes the names of an earlier one unnecessary. */
+    ModelMetadata withStrongest(StrongestTerms other) {
+        return new ModelMetadata(
+                calibration,
+                policy,
+                options,
+                manifest,
+                new TreeMap<>(),
+                selfChecks,
+                labelRules,
+                labelNames,
+                Optional.of(other));
     }
 
     public ModelMetadata withSelfChecks(List<SelfCheck> other) {
-        return new ModelMetadata(calibration, policy, options, manifest, names, other, labelRules, labelNames);
+        return new ModelMetadata(
+                calibration, policy, options, manifest, names, other, labelRules, labelNames, strongest);
     }
 }

@@ -1,15 +1,14 @@
 package org.parasift.cli.command.evaluation;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.math.tree.Trees;
@@ -18,15 +17,16 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.Recipe;
-import org.parasift.io.internal.json.JsonWriter;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.tuning.TopicSetting;
 import picocli.CommandLine.Command;
@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "inspect",
         header = "Describes a model file.",
-        description = "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features. Only"
-                + " features that occur in at least three training texts have a name. A terminal"
+        description = "Prints the labels, thresholds, feature recipe, provenance and the strongest words and features"
+                + " of each label, ranked by their effect on the training texts. A terminal"
                 + " shows a summary; redirect the output for everything.",
         footer = """
 
@@ -57,10 +57,10 @@ public final class InspectCommand extends BaseCommand {
             names = "--features",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "Number of features to list, also on a terminal (default: 10).")
+            description = "Number of words and features to list for each label, also on a terminal (default: 10).")
     private int features = 10;
 
-    @Option(names = "--json", description = "Print the labels, recipe and manifest as JSON.")
+    @Option(names = "--json", description = "Print the labels, thresholds, strongest words, recipe and manifest as JSON.")
     private boolean json;
 
     @Override
@@ -76,16 +76,18 @@ public final class InspectCommand extends BaseCommand {
 
     private void describe(ModelOption option, MultiLabelModelImpl model) throws IOException {
         if (json) {
-            writeJson(model.labels(), true, model.recipe(), model.manifest());
+            console.out().write(ModelJson.of(model).text(features));
             return;
         }
         console.out()
                 .write("file         " + option.shown() + ", a multi-label model"
                         + "\nlabels       " + labels(model.labels())
                         + "\ndecisions    " + MultiLabelText.rule(model) + "\n"
-                        + (isBrief()
-                                ? ModelSummary.training(model.manifest()) + ModelSummary.MORE
-                                : provenance(model.recipe(), model.manifest())));
+                        + thresholds(model.thresholds())
+                        + featureColumns(model.featureColumns())
+                        + provenance(model.recipe(), model.manifest())
+                        + strongest(model.labels(), model::strongestTerms)
+                        + (isBrief() ? ModelSummary.MORE : ""));
     }
 
     /** On a terminal, the manifest would scroll the description off the screen. */
@@ -97,33 +99,31 @@ public final class InspectCommand extends BaseCommand {
         return isBrief() ? ModelSummary.labels(labels) : String.join(", ", labels);
     }
 
-    private void writeJson(List<String> labels, boolean multiLabel, Recipe recipe, Map<String, String> manifest)
-            throws IOException {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("labels", labels);
-        fields.put("multiLabel", multiLabel);
-        fields.put("recipe", recipe.toString());
-        fields.put("manifest", manifest);
-        recipe.encoder()
-                .flatMap(SentenceEncoder::locate)
-                .ifPresent(folder -> fields.put("encoderFolder", folder.toString()));
-        console.out().write(JsonWriter.indented(fields));
+    private static String featureColumns(List<String> names) {
+        return names.isEmpty() ? "" : "columns      " + String.join(", ", names) + "\n";
+    }
+
+    private static String thresholds(Map<String, Double> thresholds) {
+        return thresholds.entrySet().stream()
+                .map(own -> "threshold    " + own.getKey() + " applies from a probability of "
+                        + BigDecimal.valueOf(own.getValue()).toPlainString() + "\n")
+                .collect(Collectors.joining());
     }
 
     private void describe(ModelOption option, ModelImpl model) throws IOException {
         if (json) {
-            writeJson(model.labels(), false, model.recipe(), model.manifest());
+            console.out().write(ModelJson.of(model).text(features));
             return;
         }
         String size = model.trees()
                 .map(trees -> trees.columns().size() + " columns under " + NumberFormats.count(trees.size(), "tree"))
                 .orElseGet(() -> model.network().isPresent() ? "read by a network" : Integer.toString(model.size()));
-        String spam = model.policy().dropLabel();
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOption.bytes(model).length + " bytes"
                 + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
-                + "\nlink         " + model.link() + "\n");
+                + "\nlink         " + model.link() + "\n"
+                + featureColumns(model.featureColumns()));
         model.fineTuning()
                 .ifPresent(tuning -> text.append("fine-tuning  "
                         + NumberFormats.count(model.size(), "feature")
@@ -135,13 +135,15 @@ public final class InspectCommand extends BaseCommand {
                 .ifPresent(how -> text.append("runs         score " + how.output()
                         + " is smoothed over up to four paragraphs, with a bonus of " + NumberFormats.score(how.step())
                         + " for each further one\n"));
-        text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
-                + (model.labels().contains(spam)
-                        ? "P(" + String.join(" or ", model.dropLabels()) + "): " + Figures.thresholds(model.policy())
-                        : "none: there is no label " + spam)
-                + "\n");
-        if (!model.labelThresholds().isEmpty()) {
-            text.append("threshold    " + TrainingText.labelRule(model) + "\n");
+        text.append("calibration  " + calibration(model.calibration()) + "\n");
+        if (model.isCleaner()) {
+            text.append("decisions    P(" + String.join(" or ", model.dropLabels()) + "): "
+                    + Figures.thresholds(model.policy()) + "\n");
+        }
+        text.append(thresholds(model.thresholds()));
+        if (!model.labelThresholds().isEmpty() && model.thresholds().size() < model.labels().size() - 1) {
+            text.append((model.thresholds().isEmpty() ? "threshold    " : "             otherwise, ")
+                    + TrainingText.labelRule(model) + "\n");
         }
         model.topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
@@ -161,16 +163,16 @@ public final class InspectCommand extends BaseCommand {
                 model.removesUnrelated()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"
                         : "");
-        text.append(isBrief() ? ModelSummary.training(model.manifest()) : provenance(model.recipe(), model.manifest()));
-        if (isBrief() && !spec.commandLine().getParseResult().hasMatchedOption("--features")) {
-            text.append(ModelSummary.strongestWords(model));
-        } else {
-            strongest(text, model);
-        }
+        text.append(provenance(model.recipe(), model.manifest()));
+        text.append(model.trees().map(this::splits).orElse(""));
+        text.append(strongest(model.labels(), model::strongestTerms));
         console.out().write(text.append(isBrief() ? ModelSummary.MORE : ""));
     }
 
-    private static String provenance(Recipe recipe, Map<String, String> manifest) {
+    private String provenance(Recipe recipe, Map<String, String> manifest) {
+        if (isBrief()) {
+            return ModelSummary.training(manifest);
+        }
         StringBuilder text = new StringBuilder();
         text.append("\nrecipe\n").append(recipe.toString().indent(2));
         text.append("\nmanifest\n");
@@ -197,55 +199,44 @@ public final class InspectCommand extends BaseCommand {
                 : "none";
     }
 
-    private void strongest(StringBuilder text, ModelImpl model) {
-        model.trees().ifPresent(trees -> columns(text, trees));
-        if (model.engine().featureWeights().isEmpty()) {
-            return;
+    /** Lists the terms that speak most for each label. A terminal gets only the first words. */
+    private String strongest(List<String> labels, Function<String, List<Term>> terms) {
+        if (isBrief() && !isListRequested()) {
+            return ModelSummary.strongestWords(labels, terms);
         }
-        Map<Long, Integer> rowOf = new TreeMap<>();
-        for (int row = 0; row < model.size(); row++) {
-            if (model.names().containsKey(model.key(row))) {
-                rowOf.put(model.key(row), row);
-            }
+        StringBuilder text = new StringBuilder();
+        for (String label : labels) {
+            List<Term> own = terms.apply(label);
+            text.append(own.isEmpty() ? "" : "\nstrongest for " + label + "\n");
+            own.stream().limit(features).forEach(term -> text.append(line(term)));
         }
-        if (rowOf.isEmpty()) {
-            text.append("\nno feature is named, because none occurs in three training texts\n");
-            return;
-        }
-        boolean binary = model.labels().size() == 2;
-        for (int label = binary ? 1 : 0; label < model.labels().size(); label++) {
-            int of = label;
-            List<Integer> rows = new ArrayList<>(rowOf.values());
-            rows.sort(Comparator.comparingDouble(row -> -model.weight(row, of)));
-            weights(text, model, rows, label);
-            if (binary) {
-                Collections.reverse(rows);
-                weights(text, model, rows, 0);
-            }
-        }
+        return text.toString();
     }
 
-    private void columns(StringBuilder text, Trees trees) {
-        text.append("\nmost frequent splits in " + NumberFormats.count(trees.size(), "tree") + "\n");
-        trees.asked().entrySet().stream()
-                .sorted(Map.Entry.<String, Integer>comparingByValue()
-                        .reversed()
-                        .thenComparing(Map.Entry.comparingByKey()))
-                .limit(features)
-                .forEach(
-                        column -> text.append(Figures.line(NumberFormats.grouped(column.getValue()), column.getKey())));
+    private static String line(Term term) {
+        return Figures.line(Figures.signed(term.effect()), term.name());
     }
 
-    private void weights(StringBuilder text, ModelImpl model, List<Integer> rows, int label) {
-        text.append("\nstrongest for " + model.labels().get(label) + "\n");
-        List<Integer> inFavour = rows.stream()
-                .filter(row -> model.weight(row, label) > 0)
-                .limit(features)
-                .toList();
-        text.append(inFavour.isEmpty() ? "  no named feature\n" : "");
-        for (int row : inFavour) {
-            String name = String.valueOf(model.names().get(model.key(row)));
-            text.append(Figures.line(Figures.signed(model.weight(row, label)), name));
+    private boolean isListRequested() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--features");
+    }
+
+    /** Lists the features that trees split on most often. The dimensions of a vector count as one. */
+    private String splits(Trees trees) {
+        if (isBrief() && !isListRequested()) {
+            return "";
         }
+        Map<String, Integer> splits = new TreeMap<>();
+        trees.asked()
+                .forEach((column, count) -> splits.merge(
+                        column.startsWith(VectorColumns.PREFIX) ? TextTerms.WHOLE_VECTOR : column,
+                        count,
+                        Integer::sum));
+        return "\nmost frequent splits in " + NumberFormats.count(trees.size(), "tree") + "\n"
+                + splits.entrySet().stream()
+                        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+                        .limit(features)
+                        .map(column -> Figures.line(NumberFormats.grouped(column.getValue()), column.getKey()))
+                        .collect(Collectors.joining());
     }
 }

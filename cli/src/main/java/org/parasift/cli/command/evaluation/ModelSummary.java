@@ -1,11 +1,12 @@
 package org.parasift.cli.command.evaluation;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
+import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Formats the lines that {@code inspect} prints on a terminal instead of the recipe, the manifest and the weights. */
@@ -14,7 +15,6 @@ final class ModelSummary {
 
     private static final int LABELS = 6;
     private static final int WORDS = 6;
-    private static final String WORD = "word:";
 
     private ModelSummary() {}
 
@@ -39,25 +39,20 @@ final class ModelSummary {
         return value == null ? "" : start + value + end + "\n";
     }
 
-    /** Lists the single words with the highest weights, in one line for each of the first labels. */
-    static String strongestWords(ModelImpl model) {
+    /** Lists the strongest words and cells of feature columns, in one line for each of the first labels. */
+    static String strongestWords(List<String> labels, Function<String, List<Term>> terms) {
         StringBuilder text = new StringBuilder();
-        for (int label = 0; label < Math.min(LABELS, model.labels().size()); label++) {
-            String words = strongestWords(model, label);
-            text.append(words.isEmpty() ? "" : "  " + model.labels().get(label) + ": " + words + "\n");
+        for (String label : labels.subList(0, Math.min(LABELS, labels.size()))) {
+            String words = terms.apply(label).stream()
+                    .flatMap(term -> term.words().or(() -> cell(term)).stream())
+                    .limit(WORDS)
+                    .collect(Collectors.joining(", "));
+            text.append(words.isEmpty() ? "" : "  " + label + ": " + words + "\n");
         }
         return text.isEmpty() ? "" : "\nstrongest words\n" + text;
     }
 
-    private static String strongestWords(ModelImpl model, int label) {
-        return IntStream.range(0, model.size())
-                .filter(row -> model.weight(row, label) > 0)
-                .boxed()
-                .sorted(Comparator.comparingDouble(row -> -model.weight(row, label)))
-                .map(row -> model.names().getOrDefault(model.key(row), ""))
-                .filter(name -> name.startsWith(WORD) && !name.contains(" "))
-                .limit(WORDS)
-                .map(name -> name.substring(WORD.length()))
-                .collect(Collectors.joining(", "));
+    private static Optional<String> cell(Term term) {
+        return Optional.of(term.name()).filter(name -> name.startsWith(FeatureColumn.PREFIX));
     }
 }

@@ -46,7 +46,9 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
             String name = scoring.model().topicModel().orElseThrow().name();
             text.append(detail(ContributionList.inLine(scoring.topicReasons(), name, room())));
         }
+        boolean isCleaner = scoring.model().isCleaner();
         Map<Integer, List<RemovedSpan>> removed = cleaned.removed().stream()
+                .filter(_ -> isCleaner)
                 .collect(
                         Collectors.groupingBy(span -> span.verdict().paragraph().index()));
         int all = article.paragraphs().size();
@@ -60,13 +62,13 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
             Verdict verdict = cleaned.verdicts().get(index);
             text.append(line(String.format(
                     Locale.ROOT,
-                    "%3d  %-6s  %s %s  %s",
+                    "%3d  %s%s %s  %s",
                     index,
-                    verdict.decision(),
+                    isCleaner ? String.format(Locale.ROOT, "%-6s  ", verdict.decision()) : "",
                     verdict.label(),
                     NumberFormats.score(verdict.probability()),
                     article.text(index))));
-            String reason = reason(cleaned, index, removed.getOrDefault(index, List.of()));
+            String reason = isCleaner ? reason(cleaned, index, removed.getOrDefault(index, List.of())) : "";
             // The paragraph's own features do not explain a template, or an article that the topic filter drops.
             boolean isOverruled =
                     verdict.basis() == Basis.TEMPLATE || (topic.isPresent() && verdict.basis() == Basis.SUBJECT);
@@ -76,8 +78,9 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
             long others = removed.keySet().stream()
                     .filter(index -> !shown.contains(index))
                     .count();
-            text.append(detail("and " + NumberFormats.count(all - shown.size(), "other paragraph")
-                    + (others == 0 ? ", which clean keeps" : "; clean removes text from " + others)));
+            String effect = others == 0 ? ", which clean keeps" : "; clean removes text from " + others;
+            text.append(detail(
+                    "and " + NumberFormats.count(all - shown.size(), "other paragraph") + (isCleaner ? effect : "")));
         }
         return text.append('\n').toString();
     }

@@ -15,7 +15,10 @@ import org.parasift.train.internal.report.Wording;
 public record ContributionList(int limit, boolean hasNames) {
     /** Lists the first of the sorted contributions, the sum of the others, and the score. */
     void append(StringBuilder text, List<Reason> sorted, double score, String label) {
-        int shown = Math.min(limit, sorted.size());
+        int shown = (int) sorted.stream()
+                .limit(limit)
+                .takeWhile(ContributionList::isNotable)
+                .count();
         for (Reason reason : sorted.subList(0, shown)) {
             String words = Wording.of(reason);
             String name = !hasNames || words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
@@ -35,12 +38,17 @@ public record ContributionList(int limit, boolean hasNames) {
         for (Reason reason : sorted) {
             String longer = (line.isEmpty() ? label + " score: " : line + ", ") + Figures.signed(reason.contribution())
                     + " " + Wording.of(reason);
-            if (longer.length() > width) {
+            if (longer.length() > width || !isNotable(reason)) {
                 break;
             }
             line = longer;
         }
         return line;
+    }
+
+    /** Tests whether a contribution is printed as anything but zero. */
+    private static boolean isNotable(Reason reason) {
+        return Math.abs(reason.contribution()) >= 0.0005;
     }
 
     static double sum(List<Reason> contributions) {

@@ -123,6 +123,9 @@ public final class ParagraphExplanations {
     /** A template is described separately, in more detail. */
     private String describeDecision(CleaningResult result, int index) {
         Verdict verdict = result.verdicts().get(index);
+        if (!ModelImpl.of(classifier.model()).isCleaner()) {
+            return describe(verdict) + "\n";
+        }
         return describe(verdict, classifier.model())
                 + (verdict.basis() == Basis.TEMPLATE ? "" : reasonLine(result.decisionReason(index)));
     }
@@ -175,10 +178,8 @@ public final class ParagraphExplanations {
             Paragraph span = verdict.paragraph();
             text.append(document.id() + ", paragraph " + span.index() + ", segment " + i + " (offsets " + span.start()
                     + " to " + span.end() + "): " + document.article().text(span) + "\n");
-            text.append(verdict.label() + ", probability " + NumberFormats.probability(verdict.probability())
-                    + "; decision "
-                    + verdict.decision() + (reasons.containsKey(span) ? ": " + reasons.get(span) : "")
-                    + "\n");
+            text.append(describe(verdict) + "; decision " + verdict.decision()
+                    + (reasons.containsKey(span) ? ": " + reasons.get(span) : "") + "\n");
             explain(text, read, segments.get(i), List.of());
         }
         return text.toString();
@@ -218,12 +219,13 @@ public final class ParagraphExplanations {
         DecisionPolicy policy = model.policy();
         double probability =
                 model.dropLabels().stream().mapToDouble(verdict::probability).sum();
-        String drop = verdict.probabilities().labels().contains(policy.dropLabel())
-                ? "; P(" + String.join(" or ", model.dropLabels()) + ") " + NumberFormats.probability(probability)
-                        + ", " + Figures.thresholds(policy)
-                : "";
-        return verdict.label() + ", probability " + NumberFormats.probability(verdict.probability()) + drop
+        return describe(verdict) + "; P(" + String.join(" or ", model.dropLabels()) + ") "
+                + NumberFormats.probability(probability) + ", " + Figures.thresholds(policy)
                 + "; decision " + verdict.decision() + "\n";
+    }
+
+    private static String describe(Verdict verdict) {
+        return verdict.label() + ", probability " + NumberFormats.probability(verdict.probability());
     }
 
     private void explain(StringBuilder text, Model read, Explanation why, List<String> facts) {

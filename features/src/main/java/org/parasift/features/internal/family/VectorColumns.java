@@ -17,6 +17,9 @@ import org.parasift.features.internal.vectors.VectorTable;
  *     that require non-negative values
  */
 public record VectorColumns(VectorTable table, double scale, boolean signed) implements DenseFamily {
+    /** Starts the name of each column. */
+    public static final String PREFIX = "vector:";
+
     /**
      * Validates the scale.
      *
@@ -55,7 +58,7 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
         return (signed ? List.of("") : List.of("+", "-"))
                 .stream()
                         .flatMap(
-                                sign -> IntStream.range(0, dimensions).mapToObj(d -> Column.flag("vector:" + d + sign)))
+                                sign -> IntStream.range(0, dimensions).mapToObj(d -> Column.flag(PREFIX + d + sign)))
                         .toList();
     }
 

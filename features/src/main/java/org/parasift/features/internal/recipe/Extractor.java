@@ -1,23 +1,24 @@
 package org.parasift.features.internal.recipe;
-import org.parasift.features.internal.family.FeatureColumns;
-import org.parasift.features.internal.family.StopWords;
-import org.parasift.features.internal.hash.KeyTable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.family.Column;
 import org.parasift.features.internal.family.DenseFamily;
+import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.SparseFamily;
+import org.parasift.features.internal.family.StopWords;
 import org.parasift.features.internal.family.TermColumns;
 import org.parasift.features.internal.family.TextScoreColumns;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
@@ -37,6 +38,7 @@ import org.parasift.token.Tokenizer;
  */
 public final class Extractor {
     private final Tokenizer tokenizer;
+    private final List<FeatureFamily> families;
     private final WeightedBags bags;
     private final DenseFamily[] columnFamilies;
     /** The index of each dense family's first column. */
@@ -60,6 +62,7 @@ public final class Extractor {
 
     Extractor(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting, Knowledge knowledge) {
         this.tokenizer = tailorings.isEmpty() ? Tokenizer.standard() : Tokenizer.with(tailorings);
+        this.families = List.copyOf(families);
         List<SparseFamily> bagFamilies = new ArrayList<>();
         List<DenseFamily> denseFamilies = new ArrayList<>();
         List<Column> all = new ArrayList<>();
@@ -164,19 +167,43 @@ public final class Extractor {
      * @param names the collection to add to
      */
     public void extract(AnalyzedPage page, int paragraph, KeyNames names) {
+        nameWithoutDimensions(page, paragraph, words(page, paragraph), names);
+        for (int i = 0; i < dimensionKeys.length; i++) {
+            columns[firstDimension + i].names(names);
+        }
+    }
+
+    /** Returns the folded text of each token that the features read in a paragraph. */
+    List<String> words(AnalyzedPage page, int paragraph) {
         List<String> words = new ArrayList<>();
         tokenizer.tokenize(page.paragraphText(paragraph)).forEach(token -> words.add(token.text()));
         if (stopWords != null) {
             words.removeIf(word -> stopWords.row(Tokenizer.hash(word)) >= 0);
         }
+        return words;
+    }
+
+    void nameWithoutDimensions(AnalyzedPage page, int paragraph, List<String> words, KeyNames names) {
         page.skip(stopWords);
         bags.names(page, paragraph, words, names);
         if (featureColumns != null) {
             featureColumns.names(page.cells(), names);
         }
-        for (Column column : columns) {
-            column.names(names);
+        for (int i = 0; i < columns.length; i++) {
+            if (i < firstDimension || i >= firstDimension + dimensionKeys.length) {
+                columns[i].names(names);
+            }
         }
+    }
+
+    /** Returns the keys of the vector's columns, which must not be modified. */
+    long[] dimensionKeys() {
+        return dimensionKeys;
+    }
+
+    /** Returns the first family of a class. */
+    public <T extends FeatureFamily> Optional<T> family(Class<T> type) {
+        return families.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Returns the names of all features that a paragraph with this text can have. They do not depend on its article. */

@@ -102,10 +102,14 @@ public final class NGrams {
     }
 
     public static void countChars(Orders orders, ArticleText text, int paragraph, FeatureBuffer into) {
+        countChars(orders, text, text.firstToken(paragraph), text.endToken(paragraph), into);
+    }
+
+    /** Counts the character n-grams of the tokens from {@code first} to {@code last}, which is exclusive. */
+    public static void countChars(Orders orders, ArticleText text, int first, int last, FeatureBuffer into) {
         Tokens tokens = text.tokens();
-        int last = text.endToken(paragraph);
         int longest = orders.longest();
-        for (int token = text.firstToken(paragraph); token < last; token++) {
+        for (int token = first; token < last; token++) {
             int start = tokens.start(token) - 1;
             int end = tokens.end(token) + 1;
             for (int i = start; i < end; i++) {

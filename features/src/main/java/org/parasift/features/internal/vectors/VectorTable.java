@@ -45,6 +45,7 @@ public final class VectorTable {
     /** The file signature, PSV1. */
     private static final int MAGIC = 0x50535631;
 
+    private static final int HEADER_SIZE = 17;
     private static final int MAX_LEVEL = 7;
 
     private static final Map<String, VectorTable> LOADED = new ConcurrentHashMap<>();
@@ -159,7 +160,8 @@ public final class VectorTable {
                 .map(word -> entry(word, tokens))
                 .collect(Collectors.joining("\n"))
                 .getBytes(UTF_8);
-        ByteBuffer out = ByteBuffer.allocate(17 + text.length + words.size() * (Float.BYTES + (dimensions + 1) / 2));
+        ByteBuffer out =
+                ByteBuffer.allocate(HEADER_SIZE + text.length + words.size() * (Float.BYTES + (dimensions + 1) / 2));
         out.putInt(MAGIC).putInt(dimensions).putInt(words.size());
         out.put((byte) 0).putInt(text.length).put(text);
         for (float[] vector : vectors) {
@@ -239,6 +241,19 @@ public final class VectorTable {
         return keys[row];
     }
 
+    /** {@return the entries that are whole words, or the start of one} */
+    public List<String> words() {
+        if (bytes.length == 0) {
+            return List.of();
+        }
+        int end = firstRow - keys.length * Float.BYTES;
+        return new String(bytes, HEADER_SIZE, end - HEADER_SIZE, UTF_8)
+                .lines()
+                .filter(entry -> entry.length() > 1 && entry.charAt(0) == Subwords.WORD_START)
+                .map(entry -> entry.substring(1))
+                .toList();
+    }
+
     /** {@return the vocabulary, which maps text to rows} */
     public Subwords subwords() {
         return subwords;
@@ -266,7 +281,7 @@ public final class VectorTable {
     }
 
     /** Returns a row's vector, which must not be modified. It may be written to a spare array of the same dimension. */
-    float[] vector(int row, float[] spare) {
+    public float[] vector(int row, float[] spare) {
         float[] kept = decoded.get(row);
         return kept != null ? kept : decode(row, spare);
     }

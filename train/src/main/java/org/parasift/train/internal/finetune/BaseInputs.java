@@ -1,31 +1,19 @@
 package org.parasift.train.internal.finetune;
 
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
-import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 
 /** Extracts the scores and features that a base model gives labelled articles. Thread-safe. */
 final class BaseInputs {
 
-    private static final int NAMED = 200;
-
-    private final Model base;
     private final ArticleClassifier anyTopic;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
     private final Map<Source, List<TunableParagraph>> tunable = new ConcurrentHashMap<>();
@@ -40,7 +28,6 @@ final class BaseInputs {
     record Extracted(Map<Integer, TrainingRow.Input> inputs) {}
 
     BaseInputs(ArticleClassifier base) {
-        this.base = base.model();
         this.anyTopic = base.anyTopic();
     }
 
@@ -70,28 +57,5 @@ final class BaseInputs {
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
         return new Extracted(inputs);
-    }
-
-    /** Finds readable names for the highest-weighted features. */
-    Map<Long, String> names(Model model, List<TrainingRow> rows) {
-        Set<Long> wanted = IntStream.range(0, ModelImpl.of(model).size())
-                .boxed()
-                .sorted(Comparator.comparingDouble(
-                        row -> -Math.abs(ModelImpl.of(model).weight(row, 1))))
-                .limit(NAMED)
-                .map(ModelImpl.of(model)::key)
-                .collect(Collectors.toCollection(HashSet::new));
-        Map<Long, String> names = new TreeMap<>();
-        Extractor extractor = ModelImpl.of(base).pipeline().extractor();
-        for (TrainingRow row : rows) {
-            if (Arrays.stream(row.input().keys()).anyMatch(wanted::contains)) {
-                extractor.names(row.label().text()).byKey().forEach((key, name) -> {
-                    if (wanted.remove(key)) {
-                        names.put(key, name);
-                    }
-                });
-            }
-        }
-        return names;
     }
 }

@@ -14,6 +14,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.data.ArticleLabels;
+import org.parasift.train.internal.fit.WordRanking;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.parasift.train.internal.tuning.TopicSetting;
@@ -78,7 +79,7 @@ public final class FineTuner {
     }
 
     /**
-     * Fits a model for storage, with feature names and self-checks. Its manifest also identifies the base model's
+     * Fits a model for storage, with its strongest words and self-checks. Its manifest also identifies the base model's
      * training articles, so that evaluations leave them out. The corpus must use the base model's labels, and may be
      * empty.
      *
@@ -95,10 +96,7 @@ public final class FineTuner {
         }
         List<Example> rows = standard(corpus.counted());
         Model model = fit(rows, new Purpose.Storage(leftOut));
-        List<List<Example>> articles = sample(rows);
-        List<TrainingRow> named = TuningSteps.trainingRows(
-                articles, articles.stream().map(steps.inputs::extract).toList(), new Recurrence(List.of()));
-        return steps.stored(ModelImpl.of(model).withNames(steps.inputs.names(model, named)), corpus);
+        return steps.stored(WordRanking.addTo(model, rows), corpus);
     }
 
     /** Analyzes a corpus of single texts, for a model to store and for its folds. */

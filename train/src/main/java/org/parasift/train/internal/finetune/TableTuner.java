@@ -13,6 +13,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.fit.WordRanking;
 
 /**
  * Fine-tunes on a table of single texts. {@code FineTuner.table} creates an instance. Thread-safe.
@@ -112,10 +113,7 @@ public final class TableTuner {
                     .withTaughtSpam(TuningSteps.texts(teaching, true), TuningSteps.texts(teaching, false));
             model = withSingleTexts(model, regressions);
         }
-        List<TrainingRow> named = paragraphs.stream()
-                .map(row -> new TrainingRow(articles.text(row.label()), row.input(), row.article(), row.recurs()))
-                .toList();
-        return steps.stored(ModelImpl.of(model).withNames(steps.inputs.names(model, named)), corpus);
+        return steps.stored(WordRanking.addTo(model, teaching), corpus);
     }
 
     /** Fits a model for scoring to some of the table's rows, which are analyzed again without the others. */
@@ -126,7 +124,7 @@ public final class TableTuner {
         return new TableTuner(steps, own, seed, false).fitForScoring();
     }
 
-    /** Fits a model without the pass for unrelated paragraphs, names and self-checks. */
+    /** Fits a model without the pass for unrelated paragraphs, strongest words and self-checks. */
     Model fitForScoring() {
         if (texts.isEmpty()) {
             return steps.labels.named(start(0));

@@ -1,13 +1,12 @@
 package org.parasift.train.internal.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.io.internal.numerals.NumberFormats;
 
-/** The highest weights of a linear model, or the most important features of trees. */
+/** The strongest words of a linear or fine-tuned model, or the most important features of trees. */
 record FeatureSection(ReportData report) {
     private static final int STRONGEST = 15;
 
@@ -16,36 +15,24 @@ record FeatureSection(ReportData report) {
         if (model.trees().isPresent() && !report.findings().influences(1).isEmpty()) {
             return influences();
         }
-        if (model.size() == 0 || model.names().isEmpty()) {
-            return View.of("unnamed", true);
-        }
         List<View> labels = new ArrayList<>();
-        for (String given : report.labels()) {
-            int label = model.labels().indexOf(given);
-            if (label < 0) {
-                continue;
+        for (String label : report.labels()) {
+            List<Term> terms = model.labels().contains(label) ? model.strongestTerms(label) : List.of();
+            if (!terms.isEmpty()) {
+                labels.add(View.of("label", label).and("bars", bars(terms)));
             }
-            List<Integer> rows = IntStream.range(0, model.size())
-                    .filter(row -> model.names().containsKey(model.key(row)) && model.weight(row, label) > 0)
-                    .boxed()
-                    .sorted(Comparator.comparingDouble((Integer row) -> -model.weight(row, label))
-                            .thenComparing(this::name))
-                    .limit(STRONGEST)
-                    .toList();
-            List<View> bars = new ArrayList<>();
-            for (int row : rows) {
-                double weight = model.weight(row, label);
-                double fraction = weight / model.weight(rows.get(0), label);
-                bars.add(View.bar(Wording.ofFeature(name(row)), fraction, Phrases.signed(weight)));
-            }
-            labels.add(View.of("label", given).and("bars", bars));
         }
-        return View.of("linear", true).and("labels", labels);
+        return labels.isEmpty() ? View.of("unnamed", true) : View.of("linear", true).and("labels", labels);
     }
 
-    private String name(int row) {
-        ModelImpl model = ModelImpl.of(report.model());
-        return model.names().getOrDefault(model.key(row), "");
+    private static List<View> bars(List<Term> terms) {
+        return terms.stream()
+                .limit(STRONGEST)
+                .map(term -> View.bar(
+                        Wording.ofFeature(term.name()),
+                        term.effect() / terms.getFirst().effect(),
+                        NumberFormats.signed(term.effect(), 3)))
+                .toList();
     }
 
     private View influences() {

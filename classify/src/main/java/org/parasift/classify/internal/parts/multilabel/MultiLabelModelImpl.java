@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.Reason;
+import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.format.CalibrationSection;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
@@ -23,15 +24,20 @@ import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.ThresholdSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.math.weights.LinearReasons;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.words.KeyWeights;
+import org.parasift.classify.internal.parts.words.StrongestTerms;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
+import org.parasift.classify.internal.parts.words.WeightRanking;
 import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.IdfTable;
-import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.text.ParagraphSplitter;
 
 /** The contents of a multi-label model file. A label's score is its log-odds before calibration. Immutable and thread-safe. */
@@ -39,7 +45,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     private static final int FORMAT_VERSION = 5;
     private static final int FORMAT_VERSION_WITH_ENCODER = 9;
     private static final List<String> SECTIONS = List.of(
-            ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "THRS", "MANI", "GOLD");
+            ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "THRS", "MANI", "STRG", "GOLD");
 
     private final Recipe recipe;
     private final Extractor extractor;
@@ -50,6 +56,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     private final Calibration.Curve calibration;
     private final SortedMap<String, String> manifest;
     private final List<String> selfCheckTexts;
+    private final Optional<StrongestTerms> strongest;
     private final ThreadLocal<Scratch> scratch =
             ThreadLocal.withInitial(() -> new Scratch(new AnalyzedPage(), new FeatureBuffer()));
 
@@ -92,6 +99,20 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
         // An encoder varies slightly by processor, and has a check of its own.
         this.selfCheckTexts = recipe.encoder().isPresent() ? List.of() : List.copyOf(selfCheckTexts);
+        this.strongest = Optional.empty();
+    }
+
+    private MultiLabelModelImpl(MultiLabelModelImpl model, LabelRule rule, Optional<StrongestTerms> strongest) {
+        this.recipe = model.recipe;
+        this.extractor = model.extractor;
+        this.idf = model.idf;
+        this.labels = model.labels;
+        this.weights = model.weights;
+        this.rule = rule;
+        this.calibration = model.calibration;
+        this.manifest = model.manifest;
+        this.selfCheckTexts = model.selfCheckTexts;
+        this.strongest = strongest;
     }
 
     /** Returns the contents of a model that Parasift has read or trained. */
@@ -138,7 +159,32 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     @Override
     public MultiLabelModelImpl withThreshold(String label, double probability) {
         LabelRule changed = rule.withFixed(rule.fixed().with(LabelList.indexOf(label, labels), probability));
-        return new MultiLabelModelImpl(recipe, idf, labels, weights, changed, calibration, manifest, selfCheckTexts);
+        return new MultiLabelModelImpl(this, changed, strongest);
+    }
+
+    @Override
+    public List<WordEffect> strongestWords(String label) {
+        return StrongestTerms.words(strongestTerms(label));
+    }
+
+    /** Returns the {@link #strongestWords} among the other terms that speak for a label. */
+    public List<Term> strongestTerms(String label) {
+        int index = LabelList.indexOf(label, labels);
+        return strongest
+                .map(stored -> stored.byLabel().get(index))
+                .orElseGet(() -> new WeightRanking(extractor, weights, Map.of()).of(index));
+    }
+
+    public MultiLabelModelImpl withStrongestTerms(StrongestTerms terms) {
+        return new MultiLabelModelImpl(this, rule, Optional.of(terms));
+    }
+
+    public Extractor extractor() {
+        return extractor;
+    }
+
+    public KeyWeights weights() {
+        return weights;
     }
 
     @Override
@@ -178,10 +224,10 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
     public List<Reason> reasons(String text, Supplier<Map<String, String>> columns, int label) {
- Scratch open = extract(text, cells(columns));
-        KeyNames names = new KeyNames();
-        extractor.extract(open.page(), 0, names);
-        return weights.reasons(open.features(), names, label);
+        Scratch open = extract(text, cells(columns));
+        double score = weights.scores(open.features())[label];
+        TextTerms terms = new TextTerms(extractor, open.page(), 0, weights::has);
+        return LinearReasons.of(terms, weights.bias(label), weights.of(label), score);
     }
 
     private Scratch extract(String text, Map<String, String> cells) {
@@ -199,6 +245,9 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     /** Returns the oldest format version that has all sections. */
     private int formatVersion() {
+        if (strongest.isPresent()) {
+            return StrongestTerms.VERSION;
+        }
         if (!rule.fixed().isEmpty()) {
             return ThresholdSection.VERSION;
         }
@@ -217,6 +266,9 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         file.section("CALI", to -> CalibrationSection.write(calibration, to));
         ThresholdSection.write(rule.fixed(), file);
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
+        if (strongest.isPresent()) {
+            strongest.get().write(file);
+        }
         file.section(
                 "GOLD",
                 to -> to.writeAll(
@@ -258,7 +310,9 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
                 file.required("MANI", ModelContainer::readManifest),
                 checks.stream().map(SelfCheck::text).toList());
         checks.forEach(check -> check.verify(model.probabilities(check.text()), labels));
-        return model;
+        return StrongestTerms.read(file, labels.size())
+                .map(model::withStrongestTerms)
+                .orElse(model);
     }
 
     private double[] probabilities(String text) {

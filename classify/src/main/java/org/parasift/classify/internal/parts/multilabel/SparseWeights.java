@@ -2,23 +2,22 @@ package org.parasift.classify.internal.parts.multilabel;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongToDoubleFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.parts.words.KeyWeights;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.sparse.FeatureBuffer;
-import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * The linear models of all labels. Most features matter to few labels, so each feature lists only its own weights, and
  * scoring a text takes time in proportion to those. Immutable and thread-safe.
  */
-public final class SparseWeights {
+public final class SparseWeights implements KeyWeights {
     /** The most labels that a model can have, because their numbers are stored in 16 bits. */
     public static final int MAX_LABELS = Character.MAX_VALUE;
 
@@ -129,18 +128,24 @@ public final class SparseWeights {
         return Arrays.equals(scores, biases);
     }
 
-    /** Returns the terms that sum exactly to one label's score, starting with the bias. */
-    List<Reason> reasons(FeatureBuffer features, KeyNames names, int label) {
-        List<Reason> reasons = new ArrayList<>(List.of(new Reason("bias", 1, biases[label])));
-        for (int i = 0; i < features.size(); i++) {
-            int row = table.row(features.key(i));
-            int at = row < 0 ? -1 : Arrays.binarySearch(labels, start[row], start[row + 1], (char) label);
-            if (at >= 0) {
-                double value = features.value(i);
-                reasons.add(new Reason(names.name(features.key(i)), value, value * weight(at)));
-            }
-        }
-        return reasons;
+    double bias(int label) {
+        return biases[label];
+    }
+
+    @Override
+    public boolean has(long key) {
+        return table.row(key) >= 0;
+    }
+
+    @Override
+    public LongToDoubleFunction of(int label) {
+        return key -> weightOf(key, label);
+    }
+
+    private double weightOf(long key, int label) {
+        int row = table.row(key);
+        int at = row < 0 ? -1 : Arrays.binarySearch(labels, start[row], start[row + 1], (char) label);
+        return at < 0 ? 0 : weight(at);
     }
 
     private double weight(int at) {

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.pipeline.score;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.tree.BitSlicedTrees;
@@ -8,8 +9,10 @@ import org.parasift.classify.internal.math.tree.Contributions;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.features.internal.text.Buffers;
 
 /** Scores paragraphs with boosted trees over the dense features of a recipe. */
@@ -99,7 +102,20 @@ public record BoostedScorer(Ensemble trees) implements Scorer {
         public List<Reason> reasons(int paragraph, int output) {
             float[] row = new float[trees.columns().size()];
             extractor.fill(page, paragraph, row);
-            return new Contributions(trees, row, output).reasons();
+            return withOneVectorTerm(new Contributions(trees, row, output).reasons());
+        }
+
+        /** A dimension means nothing to a reader. Contributions are in fixed point, so their order does not matter. */
+        private static List<Reason> withOneVectorTerm(List<Reason> reasons) {
+            Predicate<Reason> isDimension = reason -> reason.feature().startsWith(VectorColumns.PREFIX);
+            double sum = reasons.stream()
+                    .filter(isDimension)
+                    .mapToDouble(Reason::contribution)
+                    .sum();
+            if (reasons.removeIf(isDimension)) {
+                reasons.add(new Reason(TextTerms.WHOLE_VECTOR, 1, sum));
+            }
+            return reasons;
         }
     }
 }

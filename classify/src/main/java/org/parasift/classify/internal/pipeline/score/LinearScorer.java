@@ -3,12 +3,13 @@ package org.parasift.classify.internal.pipeline.score;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.math.weights.LinearReasons;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.features.internal.sparse.FeatureBuffer;
-import org.parasift.features.internal.sparse.KeyNames;
 
 /** Scores paragraphs with a linear model over the features of a recipe. */
 public record LinearScorer(LinearWeights weights) implements Scorer {
@@ -51,10 +52,11 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
 
             @Override
             public List<Reason> reasons(int paragraph, int output) {
-                KeyNames names = new KeyNames();
-                extractor.extract(page, paragraph, names);
-                extractor.extract(page, paragraph, features);
-                return weights.reasons(features, names, output);
+                double[] scores = new double[weights.outputs()];
+                score(paragraph, scores);
+                TextTerms terms = new TextTerms(extractor, page, paragraph, weights::has);
+                return LinearReasons.of(
+                        terms, weights.bias(output), key -> weights.weightOf(key, output), scores[output]);
             }
         };
     }
