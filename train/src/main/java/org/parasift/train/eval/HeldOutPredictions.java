@@ -118,7 +118,7 @@ public final class HeldOutPredictions {
                 .parallel()
                 .mapToObj(text -> row(labels, data, text, predictions.apply(text)));
         return new HeldOutPredictions(
-                data.texts(), rows, new PredictionsTable.LabelList(MultiLabelCorpus.SEPARATOR));
+                data.texts(), rows, new PredictionsTable.LabelList(data.separator()));
     }
 
     private static HeldOutRow row(List<String> labels, MultiLabelCorpus data, int text, Predicted predicted) {
@@ -164,10 +164,7 @@ public final class HeldOutPredictions {
      */
     public void write(Path file) throws IOException {
         Objects.requireNonNull(file, "file is null");
-        List<String> inputs = corpus.examples().stream()
-                .map(row -> RowId.file(corpus, row))
-                .distinct()
-                .toList();
+        List<String> inputs = corpus.files();
         for (String input : inputs) {
             if (wouldReplace(file, Path.of(input))) {
                 throw new IllegalArgumentException(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes exactly one prediction for every record. */
+/** Writes exactly one prediction for every record, or only the most doubtful ones. */
 @Command(
         name = "predict",
         header = "Adds a predicted label to every row.",
@@ -55,6 +56,7 @@ import picocli.CommandLine.Option;
                 Examples:
                   parasift predict texts.csv -m topics.psm -o predicted.csv
                   parasift predict texts.csv -m topics.psm --all-probabilities -o scores.jsonl
+                  parasift predict texts.csv -m topics.psm --most-doubtful 100 -o next.csv
                   parasift predict texts.txt --from lines -m topics.psm --to labels""")
 public final class PredictCommand extends BaseCommand {
     @Mixin
@@ -77,6 +79,14 @@ public final class PredictCommand extends BaseCommand {
 
     @Option(names = "--all-probabilities", description = "Also write the probability of every label.")
     private boolean allProbabilities;
+
+    @Option(
+            names = "--most-doubtful",
+            paramLabel = "N",
+            converter = OptionValues.Count.class,
+            description = "Write only the N rows that are most worth labelling next, the most doubtful first. Blank and"
+                    + " repeated texts are skipped, as are those that the model was trained on.")
+    private @Nullable Integer mostDoubtful;
 
     @Option(
             names = "--label-separator",
@@ -121,6 +131,11 @@ public final class PredictCommand extends BaseCommand {
         check(
                 !allProbabilities || to != PredictedRows.Form.LABELS,
                 "--all-probabilities cannot be combined with --to labels");
+        if (mostDoubtful != null) {
+            check(mostDoubtful > 0, "--most-doubtful 0 selects no row (expected 1 or more)");
+            check(to != PredictedRows.Form.LABELS, "--most-doubtful cannot be combined with --to labels");
+            refuse("--resume", "cannot be combined with --most-doubtful, which writes its rows at the end");
+        }
         refuse("--templates", "applies to the lines of articles; use clean or classify");
         refuse("--drop-threshold", "does not change the label that predict writes; use clean or classify");
         input.readWholeRecords();
@@ -144,7 +159,7 @@ public final class PredictCommand extends BaseCommand {
                 predictor.fingerprint(),
                 separator,
                 allProbabilities + " " + csvSafe);
-        PredictedRows rows = new PredictedRows(options, target);
+        PredictedRows rows = mostDoubtful == null ? new PredictedRows(options, target) : PredictedRows.ofSelection(options);
         output.write(console, List.of(), resume, settings, files -> predict(predictor, rows, files));
     }
 
@@ -161,11 +176,26 @@ public final class PredictCommand extends BaseCommand {
                     .run(out, files);
             return;
         }
-        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
+        // A selection has nothing to resume, so it gets no checkpoints.
+        DocumentRun run =
+                new DocumentRun(console, input, Rescue.NONE, mostDoubtful == null ? files : null, files == null);
         if (predictor.recipe().encoder().isPresent()) {
             run.expectSlowRecords();
         }
-        exitCode = run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
+        exitCode = mostDoubtful == null
+                ? writeAll(run, predictor, rows, out, files)
+                : writeMostDoubtful(run, new DoubtfulSink(predictor, mostDoubtful, rows, out, this::note), files);
+        out.flush();
+        console.tell(notices, 0);
+        warnAboutContext(predictor);
+        EncoderMessages.warnIfTruncated(console, predictor.recipe());
+        run.sum();
+    }
+
+    private int writeAll(
+            DocumentRun run, TextPredictor predictor, PredictedRows rows, RecordOutput out, @Nullable OutputFiles files)
+            throws IOException {
+        return run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
             @Override
             public void write(InputDocument document, Supplier<String> record) throws IOException {
                 if (document instanceof InputDocument.Text text) {
@@ -193,11 +223,17 @@ public final class PredictCommand extends BaseCommand {
                 rows.correct(documents.notices());
             }
         });
-        out.flush();
-        console.tell(notices, 0);
-        warnAboutContext(predictor);
-        EncoderMessages.warnIfTruncated(console, predictor.recipe());
-        run.sum();
+    }
+
+    private int writeMostDoubtful(DocumentRun run, DoubtfulSink sink, @Nullable OutputFiles files) throws IOException {
+        int code = run.run(sink::score, sink);
+        if (code != ExitCode.DONE && sink.size() == 0 && files != null) {
+            files.keepExisting();
+        } else if (!sink.isFull()) {
+            console.complain("selected only " + NumberFormats.count(sink.size(), "row")
+                    + "; the input has no other distinct texts that the model was not trained on");
+        }
+        return code;
     }
 
     /** Returns whether the input is files of lines, and the model is quick and reads nothing but their text. */
@@ -205,7 +241,8 @@ public final class PredictCommand extends BaseCommand {
         return input.isLines()
                 && input.names().stream().map(Path::of).noneMatch(Files::isDirectory)
                 && !predictor.usesContext()
-                && !predictor.usesSite() && predictor.recipe().featureColumns().isEmpty()
+                && !predictor.usesSite()
+                && predictor.featureColumns().isEmpty()
                 && predictor.recipe().encoder().isEmpty();
     }
 

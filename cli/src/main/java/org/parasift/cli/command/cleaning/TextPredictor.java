@@ -20,6 +20,7 @@ import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.doubt.Margin;
 
 /** Predicts the labels of whole texts, with either kind of model. Thread-safe. */
 sealed interface TextPredictor {
@@ -61,6 +62,12 @@ sealed interface TextPredictor {
     default boolean usesSite() {
         return false;
     }
+
+    /** Returns the columns that the model reads besides the text. */
+    List<String> featureColumns();
+
+    /** Returns the measure of how sure a prediction is. */
+    Margin margin();
 
     /** Returns a short string that identifies the model. */
     String fingerprint();
@@ -117,6 +124,16 @@ sealed interface TextPredictor {
         @Override
         public String fingerprint() {
             return ModelOption.fingerprint(classifier.model());
+        }
+
+        @Override
+        public List<String> featureColumns() {
+            return classifier.model().featureColumns();
+        }
+
+        @Override
+        public Margin margin() {
+            return Margin.of(classifier.model());
         }
 
         @Override
@@ -181,6 +198,16 @@ sealed interface TextPredictor {
         @Override
         public String fingerprint() {
             return ModelOption.fingerprint(classifier.model());
+        }
+
+        @Override
+        public List<String> featureColumns() {
+            return classifier.model().featureColumns();
+        }
+
+        @Override
+        public Margin margin() {
+            return Margin.of(classifier.model());
         }
 
         @Override

@@ -74,6 +74,9 @@ public final class PredictedRows {
         public static final Result NONE = new Result(List.of(), label -> 0);
     }
 
+    /** A record with its prediction. */
+    public record Predicted(InputDocument.Text text, Result result) {}
+
     private final Options options;
     private final List<String> columns = new ArrayList<>(List.of(LABEL, PROBABILITY));
 
@@ -91,6 +94,13 @@ public final class PredictedRows {
             case JSON, JSONL -> new JsonOutput(target);
             case CSV, TSV -> new TableOutput(target, columns, options.csvSafe());
         };
+    }
+
+    /** Creates a formatter for a {@link #selection}. It writes each record as if it were alone, and so copies nothing around it. */
+    public static PredictedRows ofSelection(Options options) {
+        return new PredictedRows(
+                options,
+                new OutputTarget(options.form().format(), OutputTarget.Choice.OPTION, OutputTarget.Scope.ONE_RECORD));
     }
 
     /** Returns whether the output is a table, whose columns should be announced with {@link #expect}. */
@@ -144,6 +154,16 @@ public final class PredictedRows {
     public String end(Optional<TableRow.Header> header, String rest) {
         TableRow.Header usual = new TableRow.Header(List.of("id", "text"), 1, ',', "\n", "");
         return writer == null ? "" : writer.end(Optional.of(header.orElse(usual)), rest);
+    }
+
+    /** Formats the whole output {@link #ofSelection}: some records in any order, given the header of the last file. */
+    public List<String> selection(List<Predicted> records, Optional<TableRow.Header> header) {
+        JsonArray array = new JsonArray(options.form() == Form.JSON, false);
+        List<String> parts = new ArrayList<>();
+        records.forEach(record ->
+                parts.add(array.next(prepare(record.text(), record.result()).get())));
+        parts.add(isTable() ? end(header, "") : array.end());
+        return parts;
     }
 
     /** Removes the warning about the fields of wrappers if the output has them. Call it after the last record. */

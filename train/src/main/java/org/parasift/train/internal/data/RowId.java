@@ -13,19 +13,14 @@ public final class RowId {
         if (!row.metadata().id().isBlank()) {
             return row.metadata().id();
         }
-        return row.line() > 0 ? file(corpus, row) + ":" + row.line() : row.article().id();
+        return row.line() > 0 ? corpus.fileOf(row) + ":" + row.line() : row.article().id();
     }
 
     /** Does the same as {@link #of}, for a page that must not reveal the folders of the machine that wrote it. */
     public static String withoutFolders(Corpus corpus, Example row) {
         String id = of(corpus, row);
-        Path file = Path.of(file(corpus, row));
+        Path file = Path.of(corpus.fileOf(row));
         boolean hasFolders = file.isAbsolute() && file.getParent() != null && id.startsWith(file.toString());
         return hasFolders ? file.getFileName() + id.substring(file.toString().length()) : id;
-    }
-
-    /** Returns the file that contains a row. */
-    public static String file(Corpus corpus, Example row) {
-        return row.metadata().file().isEmpty() ? corpus.file() : row.metadata().file();
     }
 }
