@@ -243,15 +243,15 @@ class FileProblemsTest {
     @Test
     void twoRecordsOfOneNameAreAFailureAndTheOthersFollow() throws IOException {
         Path twice = Files.writeString(folder.resolve("twice.jsonl"), """
-            {"id":"a","text":"The talks go on."}
-            {"id":"a","text":"x"}
+            {"id":"a?","text":"The talks go on."}
+            {"id":"a*","text":"x"}
             {"id":"b","text":"The talks ended."}
             """);
         Path out = folder.resolve("d");
         Run run = Run.linear(root, "", "clean", twice, "--to=text", "--out-dir", out);
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("a.txt: two records have this name", "3 records read, 1 failed");
-        assertThat(out.resolve("a.txt")).hasContent("The talks go on.");
+        assertThat(run.err()).contains("a_.txt: two records have this name", "3 records read, 1 failed");
+        assertThat(out.resolve("a_.txt")).hasContent("The talks go on.");
         assertThat(out.resolve("b.txt")).hasContent("The talks ended.");
     }
 

@@ -17,6 +17,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 
@@ -61,9 +62,13 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
     public String name(InputDocument document) {
-        return hasPathAsId(document)
-                ? nameByPath(document)
-                : name(document.origin().folder(), idInFolder(document));
+        Origin origin = document.origin();
+        if (origin.qualifiedId().isPresent()) {
+            // The first result keeps its name when a later run reads more files, which leaves no stale copy behind.
+            QualifiedId id = origin.qualifiedId().get();
+            return name(origin.folder(), id.isFirstInFolder() ? id.own() : id.id());
+        }
+        return hasPathAsId(document) ? nameByPath(document) : name(origin.folder(), idInFolder(document));
     }
 
     private String name(String where, String id) {

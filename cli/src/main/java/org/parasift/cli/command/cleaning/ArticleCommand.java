@@ -17,6 +17,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
@@ -96,15 +97,24 @@ abstract class ArticleCommand extends BaseCommand {
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));
         input.readFor(read);
-        if (!spec.commandLine().getParseResult().hasMatchedOption("--request-field")) { // a client knows its fields
+        boolean hasClient = spec.commandLine().getParseResult().hasMatchedOption("--request-field");
+        if (!hasClient) { // a client knows its fields
             input.selectColumns(spec, console);
         }
         readPhrases(keepFiles, keep);
         readPhrases(dropFiles, drop);
         rescue = rescueOptions.read();
+        if (!hasClient) { // its requests have nothing to do with each other
+            input.qualifyIds(idCheck(), console);
+        }
         cleaner = rescue.applyTo(wholeLines.applyTo(ArticleCleaner.of(classifier)))
                 .keep(keep.toArray(String[]::new))
                 .drop(drop.toArray(String[]::new));
+    }
+
+    /** A list of ids must not reach a record that only shares its id with the one that was meant. */
+    IdCheck idCheck() throws IOException {
+        return new IdCheck(rescue.hasIds(), rescue::lists, _ -> false);
     }
 
     /** Adds templates to those of the model. */

@@ -13,12 +13,14 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.client.ClientBatches;
+import org.parasift.cli.internal.folder.EarlierResults;
 import org.parasift.cli.internal.folder.FolderTarget;
 import org.parasift.cli.internal.folder.InPlaceCleaning;
 import org.parasift.cli.internal.folder.ReplacementPlan;
@@ -256,6 +258,17 @@ public final class CleanCommand extends ArticleCommand {
                 Checkpoint.delete(replacedFile);
             }
         }
+    }
+
+    /** The ids in a report, a log or a folder must be those that a later run takes in {@code --drop-ids}. */
+    @Override
+    IdCheck idCheck() throws IOException {
+        if (rescue.hasIds()) {
+            return super.idCheck();
+        }
+        boolean showsIds = report.isWanted() || removed != null || replacedFile != null || folder != null;
+        return new IdCheck(
+                showsIds, _ -> false, folder == null ? _ -> false : EarlierResults.among(input.names(), folder));
     }
 
     @SuppressWarnings("try") // the rejects are only closed here

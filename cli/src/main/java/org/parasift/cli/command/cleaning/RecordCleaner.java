@@ -73,7 +73,7 @@ record RecordCleaner(
     private CleanedRecord failed(CleanedRecords records, InputDocument.Failed failure) {
         return CleanedRecord.withoutResult(() -> {
             if (duplicates != null) {
-                duplicates.add(failure.id(), Optional.empty());
+                duplicates.add(failure.ownId(), Optional.empty());
             }
             return records.of(failure);
         });
@@ -82,7 +82,7 @@ record RecordCleaner(
     private static CleanedRecord compared(InputDocument.Text text, DuplicateMarks marks) {
         Optional<MinHash> signature = MinHash.of(text.article().text());
         return CleanedRecord.withoutResult(() ->
-                new Entry(JsonRecords.compared(text, marks.add(text.id(), signature)), ""));
+                new Entry(JsonRecords.compared(text, marks.add(text.ownId(), signature)), ""));
     }
 
     /** Formats an article on this thread, unless its output depends on the records before it. */
@@ -90,7 +90,7 @@ record RecordCleaner(
         DuplicateMarks marks = duplicates;
         if (marks != null && !records.omits(result)) {
             Optional<MinHash> signature = MinHash.of(result.text());
-            return () -> records.prepare(text, result, file, marks.add(text.id(), signature))
+            return () -> records.prepare(text, result, file, marks.add(text.ownId(), signature))
                     .get();
         }
         return records.prepare(text, result, file, Optional.empty());

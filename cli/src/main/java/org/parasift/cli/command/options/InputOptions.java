@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
@@ -21,6 +22,7 @@ import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.ids.SharedIds;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.LineBatches;
@@ -74,6 +76,11 @@ public final class InputOptions extends ArticleOptions {
     /** Null if the columns are selected by name alone. */
     private transient @Nullable ColumnChooser columns;
 
+    /** Null if every record keeps its own id. */
+    private transient @Nullable IdCheck idCheck;
+
+    private transient SharedIds sharedIds = SharedIds.UNKNOWN;
+
     /** Returns the options with which a command reads articles, if it has them. */
     static Optional<InputOptions> of(CommandSpec command) {
         for (CommandSpec mixin : command.mixins().values()) {
@@ -117,6 +124,27 @@ public final class InputOptions extends ArticleOptions {
     /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */
     public void readContext() {
         inContext = true;
+    }
+
+    /** Gives a unique id to each record whose own id other records have too. Call this once the columns are selected. */
+    public void qualifyIds(IdCheck check, Console console) throws IOException {
+        if (check.inAdvance() && isRereadable()) {
+            try (InputDocuments documents = open(InputStream.nullInputStream())) {
+                sharedIds = check.scan(documents);
+            }
+        }
+        if (!sharedIds.isComplete()) {
+            console.complain(
+                    "too many ids to check that all differ (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)");
+        }
+        idCheck = check;
+    }
+
+    /** Returns whether the inputs can be read in advance, which a pipe cannot. */
+    public boolean isRereadable() {
+        Predicate<Path> stored = path -> Files.isRegularFile(path) || Files.isDirectory(path);
+        return !names().contains(InputDocuments.STANDARD_INPUT)
+                && names().stream().map(Path::of).allMatch(stored);
     }
 
     /** Returns standard input from its first byte. */
@@ -192,10 +220,11 @@ public final class InputOptions extends ArticleOptions {
                 name.equals(InputDocuments.STANDARD_INPUT) || preview.pipe(name).isEmpty()
                         ? InputFiles.open(name, standardInput)
                         : preview.pipe(name).get();
-        return InputDocuments.list(names(), readOptions(), files)
+        InputDocuments documents = InputDocuments.list(names(), readOptions(), files)
                 .keepingFilesApart(filesApart)
                 .waitingForPipes(waitsForPipes)
                 .selectingColumns(columns == null ? ColumnSelector.UNCHECKED : columns);
+        return idCheck == null ? documents : idCheck.applyTo(documents, sharedIds);
     }
 
     public boolean isLines() {

@@ -94,23 +94,21 @@ public final class RescueOptions {
 
     /** Warns about the listed ids that are not among those found in the input. */
     public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
-        tell(console, "--keep-ids", rescue.unmatched(found), "no record");
-        tell(console, "--drop-ids", rescue.unmatchedDrops(found), "no record");
+        tell(console, "--keep-ids", rescue.unmatched(found));
+        tell(console, "--drop-ids", rescue.unmatchedDrops(found));
     }
 
-    /** Warns about the ids that dropped more than one record, because the user may have seen only one of them. */
-    public static void tellShared(Console console, Set<String> ids) {
-        tell(console, "--drop-ids", ids, "several records, which were all dropped");
-    }
-
-    private static void tell(Console console, String option, Set<String> ids, String matched) {
+    private static void tell(Console console, String option, Set<String> ids) {
         if (!ids.isEmpty()) {
-            List<String> shown = ids.stream()
-                    .limit(MAX_SHOWN)
-                    .map(MalformedDataException::quote)
-                    .toList();
-            console.complain(option + ": " + NumberFormats.count(ids.size(), "id") + " matched " + matched + ": "
-                    + String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : ""));
+            console.complain(
+                    option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: " + quoteFirst(ids));
         }
+    }
+
+    /** Lists the first few ids for a message. */
+    public static String quoteFirst(Collection<String> ids) {
+        List<String> shown =
+                ids.stream().limit(MAX_SHOWN).map(MalformedDataException::quote).toList();
+        return String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : "");
     }
 }

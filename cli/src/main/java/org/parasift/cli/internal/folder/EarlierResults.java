@@ -1,11 +1,18 @@
 package org.parasift.cli.internal.folder;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.document.InputDocument;
 
@@ -20,6 +27,26 @@ public final class EarlierResults {
 
     public EarlierResults(OutputFolder folder) {
         this.folder = folder;
+    }
+
+    /** Selects, by their names, the input files that are marked as results, if the output folder is one of the inputs. */
+    public static Predicate<String> among(List<String> inputs, Path output) throws IOException {
+        Optional<Path> input = inputs.stream()
+                .map(Path::of)
+                .filter(path -> Files.isDirectory(path) && OverwriteGuard.same(output, path))
+                .findFirst();
+        if (input.isEmpty()) {
+            return _ -> false;
+        }
+        Path folder = input.get();
+        ResultMarks marks = new ResultMarks(folder);
+        Map<String, Boolean> isResult = new HashMap<>();
+        return file -> isResult.computeIfAbsent(file, name -> isMarked(Path.of(name), folder, marks));
+    }
+
+    private static boolean isMarked(Path file, Path folder, ResultMarks marks) {
+        return file.startsWith(folder)
+                && marks.has(folder.relativize(file).toString().replace(File.separatorChar, '/'));
     }
 
     /** Returns whether an article's file already has this result, and remembers the file if so. */

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
@@ -18,17 +17,11 @@ public final class ColumnScan {
 
     private ColumnScan() {}
 
-    /** Returns whether the inputs can be read in advance, which a pipe cannot. */
-    static boolean isRereadable(List<String> names) {
-        Predicate<Path> stored = path -> Files.isRegularFile(path) || Files.isDirectory(path);
-        return !names.contains("-") && names.stream().map(Path::of).allMatch(stored);
-    }
-
     /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
     public static void run(InputReadings readings, InputOptions input, Consumer<InputDocument> expect)
             throws IOException {
         List<String> names = input.names();
-        if (!isRereadable(names)) {
+        if (!input.isRereadable()) {
             return;
         }
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));

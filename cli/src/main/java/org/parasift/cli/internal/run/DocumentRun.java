@@ -5,18 +5,14 @@ import org.parasift.features.internal.column.MissingColumnException;
 
 import java.io.IOException;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
@@ -68,12 +64,10 @@ public final class DocumentRun {
 
     private final Console console;
     private final InputOptions input;
-    private final Rescue rescue;
     private final @Nullable OutputFiles files;
     private final ProgressBar progress;
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
-    private final Set<String> listedIds = new HashSet<>();
-    private final Set<String> sharedDroppedIds = new TreeSet<>();
+    private final ListedIds listedIds;
     private InputReadings readings;
     private Consumer<InputDocument.Text> observer = text -> {};
     private Workload workload = Workload.FAST;
@@ -100,7 +94,7 @@ public final class DocumentRun {
         this.console = console;
         this.input = input;
         this.readings = InputReadings.streaming(console, input);
-        this.rescue = rescue;
+        this.listedIds = new ListedIds(rescue);
         this.files = files;
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
     }
@@ -149,8 +143,7 @@ public final class DocumentRun {
             sink.end(reader);
             hasUnreadRest = reader.notices().hasUnreadRest();
             console.tell(reader.notices(), reader.replaced());
-            RescueOptions.tellUnmatched(rescue, console, listedIds);
-            RescueOptions.tellShared(console, sharedDroppedIds);
+            listedIds.warn(console);
         }
         return exitCode(hasUnreadRest || (failed > 0 && !input.lenient()), failed == records, files);
     }
@@ -336,9 +329,7 @@ public final class DocumentRun {
     private void count(InputDocument document) {
         records++;
         console.counts().add(1);
-        if (rescue.lists(document.id()) && !listedIds.add(document.id()) && rescue.drops(document.id())) {
-            sharedDroppedIds.add(document.id());
-        }
+        listedIds.add(document);
         if (document instanceof InputDocument.Text text) {
             observer.accept(text);
             if (text.origin().format() == Format.TEXT

@@ -19,7 +19,7 @@ record Workload(long minSize, long total) {
 
     /** Counts records that take milliseconds each, because the reader's buffers alone hold minutes of such work. */
     static Workload slow(InputReadings readings, InputOptions input) {
-        return new Workload(SLOW_SIZE, ColumnScan.isRereadable(input.names()) ? count(readings) : 0);
+        return new Workload(SLOW_SIZE, input.isRereadable() ? count(readings) : 0);
     }
 
     private static long count(InputReadings readings) {

@@ -102,7 +102,7 @@ class DropIdsTest {
         assertThat(clean(Samples.jsonl() + Samples.line("a", FOOTBALL), "--drop-ids", ids("a\nc\nx"))
                         .err())
                 .contains("--drop-ids: 1 id matched no record: 'x'\n")
-                .contains("--drop-ids: 1 id matched several records, which were all dropped: 'a'\n");
+                .contains("several records have the id 'a', so it dropped only the first");
     }
 
     @Test

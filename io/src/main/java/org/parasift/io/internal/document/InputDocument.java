@@ -10,6 +10,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
@@ -19,6 +20,11 @@ import org.parasift.text.ParagraphSplitter;
 public sealed interface InputDocument {
     /** {@return the record's name in every output} */
     String id();
+
+    /** {@return the id as the input has it, which other records may have too} */
+    default String ownId() {
+        return origin().qualifiedId().map(QualifiedId::own).orElse(id());
+    }
 
     /** {@return where the record comes from} */
     Origin origin();
@@ -111,7 +117,7 @@ public sealed interface InputDocument {
 
         /** Returns the article with the record's site, title and markup, for a classifier. */
         public ArticleInput input() {
-            return new ClassifierSetup(id, article, origin).input();
+            return new ClassifierSetup(ownId(), article, origin).input();
         }
 
         /** Cleans the article, using the record's site, title and markup. */
@@ -137,7 +143,7 @@ public sealed interface InputDocument {
         }
 
         private DocumentFields lookup() {
-            return new DocumentFields(id, origin);
+            return new DocumentFields(ownId(), origin);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.article.ExportedPage;
@@ -34,6 +35,7 @@ import org.parasift.text.Article;
  *     press export, or is from a text export and has subheadings
  * @param structure the structure, if the article is the text of HTML that was read for Markdown
  * @param line the bytes of a line or of a text file's article in Base64, unless they follow from its text
+ * @param qualifiedId the parts of the article's id, if other records have its own id too
  */
 public record Origin(
         String file,
@@ -45,7 +47,8 @@ public record Origin(
         List<ParagraphRow> paragraphs,
         Optional<WebPage> page,
         Optional<Outline> structure,
-        String line) {
+        String line,
+        Optional<QualifiedId> qualifiedId) {
     /** The origin of a failure that has no record. */
     public static final Origin NONE = new Origin("", "", Format.TEXT, false, "");
 
@@ -76,7 +79,8 @@ public record Origin(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty());
     }
 
     /** Returns a copy with one record. */
@@ -86,18 +90,32 @@ public record Origin(
 
     /** Returns a copy with these records and, if they are paragraphs, the place of each. */
     public Origin withRecords(List<SourceRecord> all, List<ParagraphRow> places) {
-        return new Origin(file, folder, format, byteOrderMark, encoding, all, places, page, structure, line);
+        return new Origin(
+                file, folder, format, byteOrderMark, encoding, all, places, page, structure, line, qualifiedId);
     }
 
     /** Returns a copy with the bytes of a text that is not a row or an object. */
     public Origin withBytes(byte[] bytes) {
         String encoded = Base64.getEncoder().encodeToString(bytes);
-        return new Origin(file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, encoded);
+        return new Origin(
+                file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, encoded, qualifiedId);
     }
 
     /** Returns a copy with this subfolder, which has a slash after each name. */
     public Origin in(String where) {
-        return new Origin(file, where, format, byteOrderMark, encoding, records, paragraphs, page, structure, line);
+        return new Origin(
+                file, where, format, byteOrderMark, encoding, records, paragraphs, page, structure, line, qualifiedId);
+    }
+
+    /** Returns a copy for an article whose own id other records have too. */
+    public Origin withQualifiedId(QualifiedId id) {
+        return new Origin(
+                file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, line, Optional.of(id));
+    }
+
+    /** Returns the qualified id, or else the given one. */
+    public String qualifiedIdOr(String own) {
+        return qualifiedId.map(QualifiedId::id).orElse(own);
     }
 
     /** Returns the first record, which describes the article. */
@@ -170,7 +188,8 @@ public record Origin(
     }
 
     private Origin with(Optional<WebPage> newPage, Optional<Outline> outline) {
-        return new Origin(file, folder, format, byteOrderMark, encoding, records, paragraphs, newPage, outline, line);
+        return new Origin(
+                file, folder, format, byteOrderMark, encoding, records, paragraphs, newPage, outline, line, qualifiedId);
     }
 
     /**

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
@@ -29,6 +31,7 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.ReadProgress;
+import org.parasift.io.internal.ids.UniqueIds;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
@@ -47,6 +50,9 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     /** The file name that means standard input. */
     public static final String STANDARD_INPUT = InputFiles.STANDARD_INPUT;
 
+    private static final Set<Format> NAMED_AFTER_FILE =
+            Set.of(Format.TEXT, Format.LINES, Format.HTML, Format.MHTML, Format.DOCX);
+
     private final ReadProgress share;
     private final Deque<FolderFiles.Entry> sources;
     private final ReadSettings options;
@@ -63,6 +69,8 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private final Notices notices;
     private final List<String> localNames;
     private @Nullable ColumnSelector columns;
+    private @Nullable UniqueIds uniqueIds;
+    private Predicate<String> keepsIds = _ -> false;
     private TextCheck texts = new TextCheck();
 
     /** Opens files that are not on the default file system. */
@@ -223,6 +231,13 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         return this;
     }
 
+    /** Gives a unique id to each record whose own id other records have too, except in the selected files. */
+    public InputDocuments qualifyingIds(UniqueIds unique, Predicate<String> except) {
+        keepsIds = except;
+        uniqueIds = unique;
+        return this;
+    }
+
     /** Sets whether the text after a file's last record is dropped, instead of preceding the first record of the next file. */
     public InputDocuments keepingFilesApart(boolean apart) {
         keepsFilesApart = apart;
@@ -238,6 +253,15 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     /** Returns whether the input is one file or stream, as opposed to a folder or several inputs. */
     public boolean isOneFile() {
         return isOneFile;
+    }
+
+    /** Returns whether a file that has not been opened yet may give its records ids, judging by its name. */
+    public boolean mayHaveOwnIdsAhead() {
+        return sources.stream()
+                .anyMatch(file -> options.format()
+                        .or(() -> Format.of(file.name()))
+                        .filter(NAMED_AFTER_FILE::contains)
+                        .isEmpty());
     }
 
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
@@ -272,6 +296,9 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             if (reader == null) {
                 source = sources.remove();
                 reader = openFile();
+                if (uniqueIds != null && !keepsIds.test(source.name())) {
+                    reader.qualifyIds(uniqueIds, source.folder());
+                }
             }
             InputDocument next = reader.next();
             if (next == null) {

@@ -12,6 +12,7 @@ import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.ids.UniqueIds;
 import org.parasift.io.internal.markup.MarkupSource;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -32,6 +33,11 @@ public abstract class DocumentReader implements Closeable {
     final TextDecoder decoder;
     private final Closeable source;
 
+    /** Null if every record keeps its own id. */
+    private @Nullable UniqueIds ids;
+
+    private String subfolder = "";
+
     /** Creates a reader that closes {@code source} at the end; {@code name} is the file name. */
     DocumentReader(Closeable source, String name, ReadSettings options, Notices notices) {
         this.source = source;
@@ -43,6 +49,23 @@ public abstract class DocumentReader implements Closeable {
 
     /** Returns the next record, or null at the end. */
     public abstract @Nullable InputDocument next() throws IOException;
+
+    /** Qualifies the ids that other records of the run have too. Call this before reading. */
+    public void qualifyIds(UniqueIds run, String folderOfFile) {
+        ids = run;
+        subfolder = folderOfFile;
+    }
+
+    /**
+     * Adds a qualified id to the origin of a record if its own id needs one. Call this once for each record that has an id.
+     *
+     * @param position the id that the record would have without one of its own
+     */
+    final Origin identified(Origin origin, String own, String position) {
+        return ids == null
+                ? origin
+                : ids.add(own, position, subfolder).map(origin::withQualifiedId).orElse(origin);
+    }
 
     /** Returns the origin of an article in this file that is not a JSON object. */
     Origin origin(Format format) {

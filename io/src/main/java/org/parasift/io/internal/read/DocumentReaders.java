@@ -73,7 +73,7 @@ public final class DocumentReaders {
                         .interactive(stalled));
             case XLSX, PARQUET ->
                 records.apply(DataReaders.openBinary(in, how, options.largestRatio(), partition.columns()));
-            case WARC -> new WarcDocuments(in, name, options);
+            case WARC -> new WarcDocuments(in, source, options);
         };
     }
 

@@ -97,18 +97,22 @@ final class FileArticles extends DocumentReader {
                 .toList();
         for (int i = 0; i < articles.size(); i++) {
             XmlText.Article article = articles.get(i);
-            String id = article.id().isEmpty() ? id(i, articles.size()) : article.id();
+            String own = article.id().isEmpty() ? id(i, articles.size()) : article.id();
             Map<String, String> fields = new LinkedHashMap<>();
             shared.forEach(field -> fields.put(field, ""));
             fields.putAll(article.fields());
-            Map<String, String> columns = new LinkedHashMap<>(Map.of("id", id));
+            Map<String, String> columns = new LinkedHashMap<>(Map.of("id", own));
             fields.forEach((field, value) -> {
-                if (!field.equals("id") || !(value.isEmpty() || value.equals(id))) {
+                if (!field.equals("id") || !(value.isEmpty() || value.equals(own))) {
                     columns.put(field.equals("id") || field.equals("text") ? field + ".1" : field, value);
                 }
             });
             columns.put("text", article.text());
             Origin origin = origin(format).withRecord(TableRow.of(columns));
+            if (!article.id().isEmpty()) {
+                origin = identified(origin, own, numberedId(i));
+            }
+            String id = origin.qualifiedIdOr(own);
             if (options.markdown() && !article.html().isEmpty()) {
                 // Empty paragraphs separate the parts, and mark the whole as HTML.
                 String fragment = "<p></p>" + String.join("<p></p>", article.html()) + "<p></p>";
@@ -258,7 +262,11 @@ final class FileArticles extends DocumentReader {
     }
 
     private String id(int index, int count) {
-        return count == 1 ? fileId.wholeOr(InputFiles.id(name)) : fileId.numberedOr(InputFiles.id(name)) + (index + 1);
+        return count == 1 ? fileId.wholeOr(InputFiles.id(name)) : numberedId(index);
+    }
+
+    private String numberedId(int index) {
+        return fileId.numberedOr(InputFiles.id(name)) + (index + 1);
     }
 
     private void add(String id, String text, Origin origin) {

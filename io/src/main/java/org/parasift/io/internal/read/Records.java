@@ -170,11 +170,14 @@ final class Records extends DocumentReader {
     }
 
     private InputDocument text(DataRecord record) {
-        Origin origin = record.source().map(emptyOrigin()::withRecord).orElseGet(this::emptyOrigin);
-        String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
+        Origin source = record.source().map(emptyOrigin()::withRecord).orElseGet(this::emptyOrigin);
+        String own = record.text(Field.ID);
+        String byNumber = idPrefix + record.number();
+        Origin origin = own.isBlank() ? source : identified(source, own, byNumber);
+        String id = own.isBlank() ? byNumber : origin.qualifiedIdOr(own);
         String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {
-            String named = record.text(Field.ID).isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
+            String named = own.isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
             return new InputDocument.Failed(id, where + ": " + record.wrong() + named, origin);
         }
 
@@ -203,7 +206,9 @@ final class Records extends DocumentReader {
     }
 
     private InputDocument article(ArticleRows.Rows rows) {
-        String id = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
+        String ownId = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
+        Origin empty = identified(emptyOrigin(), ownId, idPrefix + rows.number());
+        String id = empty.qualifiedIdOr(ownId);
         List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
         // Line numbers repeat across sheets, and one JSON line may hold a whole table.
         IdentityHashMap<DataRecord, Integer> indices = new IdentityHashMap<>();
@@ -219,9 +224,9 @@ final class Records extends DocumentReader {
                 }
             }
         } catch (MalformedDataException e) {
-            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), origin(own, indices));
+            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), origin(empty, own, indices));
         }
-        Origin origin = origin(own, indices);
+        Origin origin = origin(empty, own, indices);
         return paragraphs.isEmpty() && !options.emptyRows()
                 ? new InputDocument.Failed(
                         id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", origin)
@@ -229,14 +234,14 @@ final class Records extends DocumentReader {
     }
 
     /** Releases the rows of an article, given the paragraph index of each one that has a text. */
-    private Origin origin(List<HeldRow> rows, IdentityHashMap<DataRecord, Integer> indices) {
+    private Origin origin(Origin empty, List<HeldRow> rows, IdentityHashMap<DataRecord, Integer> indices) {
         List<ParagraphRow> places = new ArrayList<>();
         for (HeldRow held : rows) {
             heldBytes -= held.source().size();
             places.add(
                     new ParagraphRow(indices.getOrDefault(held.record(), -1), held.position(), heldSources.remove()));
         }
-        return emptyOrigin().withRecords(rows.stream().map(HeldRow::source).toList(), places);
+        return empty.withRecords(rows.stream().map(HeldRow::source).toList(), places);
     }
 
     /** Returns false for the whole text of an article, by which some tables name it beside each sentence. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.stream.Charsets;
@@ -28,6 +29,13 @@ final class WarcDocuments extends DocumentReader {
     private static final Pattern CHARSET = Pattern.compile("(?i)(?U:\\b)charset\\s*=\\s*[\"']?\\s*([^\\s\"';,]+)");
 
     private final WarcRecords records;
+    private final String idPrefix;
+
+    /** The number of documents returned so far. */
+    private long count;
+
+    /** The origin of the document that is being read, once its address has been {@linkplain #originOf identified}. */
+    private @Nullable Origin current;
 
     /** Segmented pages whose last record has not been read, by the id of their first record. */
     private final Map<String, Segments> open = new LinkedHashMap<>();
@@ -41,13 +49,36 @@ final class WarcDocuments extends DocumentReader {
         }
     }
 
-    WarcDocuments(InputStream in, String name, ReadSettings options) throws IOException {
-        super(in, name, options, new Notices());
+    WarcDocuments(InputStream in, FolderFiles.Entry file, ReadSettings options) throws IOException {
+        super(in, file.name(), options, new Notices());
+        this.idPrefix = file.id().numberedOr(InputFiles.id(name));
         this.records = new WarcRecords(in, options.largestRecord());
     }
 
     @Override
     public @Nullable InputDocument next() throws IOException {
+        current = null;
+        InputDocument next = read();
+        if (next instanceof InputDocument.Failed failure) {
+            Origin origin = originOf(failure.id());
+            next = new InputDocument.Failed(
+                    origin.qualifiedIdOr(failure.id()),
+                    failure.reason(),
+                    origin.qualifiedId().map(Origin.NONE::withQualifiedId).orElse(Origin.NONE));
+        }
+        count++;
+        return next;
+    }
+
+    /** A crawl may have several captures of one address. */
+    private Origin originOf(String address) {
+        if (current == null) {
+            current = identified(origin(Format.WARC), address, idPrefix + (count + 1));
+        }
+        return current;
+    }
+
+    private @Nullable InputDocument read() throws IOException {
         while (held <= options.largestRecord()) {
             WarcRecords.Entry record = records.next();
             if (record == null) {
@@ -174,7 +205,7 @@ final class WarcDocuments extends DocumentReader {
         return type.replaceFirst("[;,].*", "").strip().toLowerCase(Locale.ROOT);
     }
 
-    private Optional<InputDocument> document(String id, byte[] content, String type) {
+    private Optional<InputDocument> document(String address, byte[] content, String type) {
         String base = base(type);
         boolean page = base.equals("text/html")
                 || base.equals("application/xhtml+xml")
@@ -184,20 +215,16 @@ final class WarcDocuments extends DocumentReader {
         }
         Matcher label = CHARSET.matcher(type);
         String charset = label.find() ? label.group(1) : "";
+        Origin origin = originOf(address);
+        String id = origin.qualifiedIdOr(address);
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
             return Optional.of(InputDocument.ofPage(
-                    id,
-                    response(content, charset),
-                    options.whole(),
-                    where,
-                    origin(Format.WARC),
-                    notices,
-                    options.markdown()));
+                    id, response(content, charset), options.whole(), where, origin, notices, options.markdown()));
         }
         boolean known = Charsets.ofLabel(charset).isPresent()
                 || Charsets.whyUnavailable(charset).isPresent();
         String text = known || options.encoding().isPresent() ? response(content, charset) : decode(content, where);
-        return Optional.of(InputDocument.of(id, text, options.whole(), where, origin(Format.WARC)));
+        return Optional.of(InputDocument.of(id, text, options.whole(), where, origin));
     }
 }

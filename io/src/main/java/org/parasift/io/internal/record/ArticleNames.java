@@ -82,6 +82,6 @@ public final class ArticleNames {
 
     /** Returns the name that an article has in its file. */
     public static String original(String name) {
-        return SUFFIX.matcher(name).replaceFirst("");
+        return name.indexOf('#') < 0 ? name : SUFFIX.matcher(name).replaceFirst("");
     }
 }

@@ -64,14 +64,16 @@ public final class ArticleRows {
         private final String article;
         private final List<Paragraph> paragraphs = new ArrayList<>();
         private final long line;
+        private final long number;
         private long size;
         private int last = -1;
         private boolean hasGaps;
         private @Nullable MalformedDataException wrong;
 
-        private Rows(String article, long line) {
+        private Rows(String article, DataRecord first) {
             this.article = article;
-            this.line = line;
+            this.line = first.line();
+            this.number = first.number();
         }
 
         /** {@return the name of the article} */
@@ -82,6 +84,11 @@ public final class ArticleRows {
         /** {@return the line of the first row} */
         public long line() {
             return line;
+        }
+
+        /** {@return the number of the first row among the records of its file} */
+        public long number() {
+            return number;
         }
 
         /** {@return whether a paragraph is missing before the last one, which is an error unless gaps are allowed} */
@@ -113,7 +120,7 @@ public final class ArticleRows {
 
     /** Adds a row that {@link ArticleNames} has named. An invalid row fails its article. */
     public void add(DataRecord row) {
-        Rows rows = articles.computeIfAbsent(row.text(Field.ARTICLE), name -> new Rows(name, row.line()));
+        Rows rows = articles.computeIfAbsent(row.text(Field.ARTICLE), name -> new Rows(name, row));
         int length = row.text(Field.TEXT).length() + OVERHEAD;
         String position = row.text(Field.PARAGRAPH);
         int number = position.equals(NEXT) ? rows.paragraphs.size() : number(position);

@@ -18,7 +18,7 @@ public final class NameValues {
     }
 
     /** Returns a 64-bit FNV-1a hash, because the 32 bits of a string collide in a large table. */
-    static long hash(String value) {
+    public static long hash(String value) {
         long hash = 0xCBF29CE484222325L;
         for (int i = 0; i < value.length(); i++) {
             hash = (hash ^ value.charAt(i)) * 0x100000001B3L;

@@ -101,7 +101,7 @@ public final class JsonRecords {
                 .map(row -> members(row, text))
                 .orElseGet(LinkedHashMap::new);
         // Programs rely on id and text, whatever the columns are called.
-        members.putIfAbsent("id", JsonObject.quote(document.id()));
+        members.putIfAbsent("id", JsonObject.quote(document.ownId()));
         text.ifPresent(cleaned -> members.computeIfAbsent("text", key -> JsonObject.quote(cleaned)));
         if (paragraphs) {
             boolean hasFailed = document instanceof InputDocument.Failed;

@@ -80,7 +80,7 @@ final class RegularTable {
         }
         if (document instanceof InputDocument.Text text && origin.records().isEmpty()) {
             return List.of(TableRow.of(
-                    new TreeMap<>(Map.of("id", text.id(), "text", text.article().text()))));
+                    new TreeMap<>(Map.of("id", text.ownId(), "text", text.article().text()))));
         }
         boolean isPlaceholder = document instanceof InputDocument.Failed
                 && origin.row().isEmpty()
@@ -217,7 +217,7 @@ final class RegularTable {
                 fields.putIfAbsent(row.header().names().get(i), row.cell(i));
             }
         });
-        idColumn().ifPresent(key -> fields.putIfAbsent(key, failure.id()));
+        idColumn().ifPresent(key -> fields.putIfAbsent(key, failure.ownId()));
 
         List<String> cells = new ArrayList<>();
         keys.forEach(key -> cells.add(FormulaEscape.escape(fields.getOrDefault(key, ""))));

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.internal.text.export.ArticleIds;
+import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.record.JsonObject;
 
 /** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
@@ -97,8 +98,11 @@ public final class Rescue implements Serializable {
         return missing;
     }
 
+    /** Returns the lines that keep an id. An id that several records have keeps them all. */
     private static Stream<String> selectors(String id) {
-        return ArticleIds.selecting(id).flatMap(Rescue::spellings);
+        return Stream.concat(ArticleIds.selecting(id), Stream.of(QualifiedId.withoutQualifier(id)))
+                .distinct()
+                .flatMap(Rescue::spellings);
     }
 
     /** Returns the lines that list an id: the id itself, and the id in quotes as CSV, JSON and Python write it. */

@@ -170,7 +170,7 @@ class WarcDocumentsTest {
         }
         ReadSettings small = ReadSettings.DEFAULT.withLargestRecord(20_000);
         InputStream in = new ByteArrayInputStream(concat(concat(records), LAST));
-        try (WarcDocuments documents = new WarcDocuments(in, "c.warc", small)) {
+        try (WarcDocuments documents = new WarcDocuments(in, new FolderFiles.Entry("c.warc", ""), small)) {
             List<String> texts = texts(documents);
             assertThat(texts).hasSize(11);
             assertThat(texts.indexOf("last: The last page."))
@@ -410,7 +410,7 @@ class WarcDocumentsTest {
                                 bytes("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\nHTTP/1.1 200 OK\r\n\r\n"),
                                 page("Story."))));
         try (WarcDocuments documents = new WarcDocuments(
-                new ByteArrayInputStream(crawl), "c.warc", ReadSettings.DEFAULT.withLargestRecord(1000))) {
+                new ByteArrayInputStream(crawl), new FolderFiles.Entry("c.warc", ""), ReadSettings.DEFAULT.withLargestRecord(1000))) {
             assertThat(texts(documents)).containsExactly("u: Story.");
         }
     }
@@ -456,7 +456,7 @@ class WarcDocumentsTest {
 
     private static WarcDocuments open(InputStream in) throws IOException {
         ReadSettings usual = ReadSettings.DEFAULT;
-        return new WarcDocuments(in, "c.warc", usual);
+        return new WarcDocuments(in, new FolderFiles.Entry("c.warc", ""), usual);
     }
 
     private static List<String> read(byte[]... records) throws IOException {

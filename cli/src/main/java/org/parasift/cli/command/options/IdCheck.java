@@ -1,0 +1,40 @@
+package org.parasift.cli.command.options;
+
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.ids.SharedIds;
+import org.parasift.io.internal.ids.UniqueIds;
+import org.parasift.io.internal.input.InputDocuments;
+
+/**
+ * How a command checks its input for ids that several records have.
+ *
+ * @param inAdvance whether files are read once more, so that not even the first record keeps such an id
+ * @param isListed selects the ids that are compared even if there is no room for all
+ * @param isCopy selects, by name, the files that only repeat the records of others, and are not compared
+ */
+public record IdCheck(boolean inAdvance, Predicate<String> isListed, Predicate<String> isCopy) {
+    /** For a command that selects records by their ids. */
+    public static final IdCheck IN_ADVANCE = new IdCheck(true, _ -> false, _ -> false);
+
+    /** Reads all records, unless none can have an id of its own. */
+    SharedIds scan(InputDocuments documents) {
+        if (!documents.mayHaveOwnIdsAhead()) {
+            return SharedIds.UNKNOWN;
+        }
+        return SharedIds.among(
+                StreamSupport.stream(Spliterators.spliteratorUnknownSize(documents, Spliterator.ORDERED), false)
+                        .filter(document -> !isCopy.test(document.origin().file()))
+                        .map(InputDocument::id)
+                        .iterator(),
+                isListed);
+    }
+
+    /** Makes a reading qualify the shared ids. */
+    InputDocuments applyTo(InputDocuments documents, SharedIds shared) {
+        return documents.qualifyingIds(new UniqueIds(shared, isListed), isCopy);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Gives each record a unique id if the input gives several the same. Internal: may change in any release.
+ *
+ * <p>Start with {@code UniqueIds}, which qualifies the ids of one reading as {@code QualifiedId}s. {@code SharedIds} are those that
+ * an earlier reading found to repeat.
+ */
+@NullMarked
+package org.parasift.io.internal.ids;
+
+import org.jspecify.annotations.NullMarked;
