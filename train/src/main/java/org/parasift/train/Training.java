@@ -34,6 +34,7 @@ import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.tuning.LabelSpelling;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.parasift.train.internal.wording.ReadLog;
 import org.tribuo.Trainer;
@@ -69,6 +70,7 @@ public final class Training {
     private final List<String> notes;
 
     private final TrainingOptions.Builder options = TrainingOptions.builder();
+    private LabelOptions labelOptions = LabelOptions.DEFAULT;
     private int recipes;
 
     /** Lists have no columns, so messages omit the advice on them. */
@@ -207,10 +209,28 @@ public final class Training {
      * @throws IllegalArgumentException if a label is not in the data, or none would be kept
      */
     public Training dropLabels(String... labels) {
-        options.labels(new LabelOptions(
-                true,
-                LabelOptions.resolve(
-                        "dropLabels", List.of(labels), data.corpus().labels())));
+        labelOptions = labelOptions.withDropLabels(
+                LabelOptions.resolve("dropLabels", List.of(labels), data.corpus().labels()));
+        options.labels(labelOptions);
+        return this;
+    }
+
+    /**
+     * Sets the probability from which the model predicts a label, as {@link Model#withThreshold} does. The scores use it too.
+     *
+     * @param label a label of the data
+     * @param probability the probability at or above which the label is predicted
+     * @return this training
+     * @throws IllegalArgumentException if the label is not in the data, the probability is not between 0 and 1, or the other
+     *     one of two labels already has a threshold
+     */
+    public Training threshold(String label, double probability) {
+        List<String> labels = data.multiLabel().map(MultiLabelCorpus::labels).orElseGet(data.corpus()::labels);
+        labelOptions = labelOptions.withThresholds(labelOptions
+                .thresholds()
+                .with(LabelSpelling.find("threshold", label, labels, ""), probability)
+                .resolve("threshold", labels, data.multiLabel().isPresent()));
+        options.labels(labelOptions);
         return this;
     }
 

@@ -88,7 +88,7 @@ public final class DataOptions extends ReadingOptions {
 
     /** Reads a file, a folder, or standard input. */
     public Corpus read(Console console, @Nullable Path data) throws IOException {
-        return readForModel(console, data, Map.of());
+        return readForModel(console, List.of(Objects.requireNonNull(data)), Map.of());
     }
 
     /** Reads a folder, or reports a missing file. */
@@ -104,6 +104,7 @@ public final class DataOptions extends ReadingOptions {
                 console,
                 data,
                 false,
+                Optional.empty(),
                 (in, name, options) -> check.apply(CorpusReader.read(in, name, options)),
                 CorpusReader::read);
         Corpus corpus = trainable(console, CorpusReader.join(parts));
@@ -111,25 +112,30 @@ public final class DataOptions extends ReadingOptions {
         return corpus;
     }
 
-    /** Reads each file or folder, and selects the columns of the first. */
+    /** Reads each file or folder, for the model of a manifest if there is one. Further files and training use the first's columns. */
     private <T> List<T> readEach(
             Console console,
             List<Path> data,
             boolean multiLabel,
+            Optional<Map<String, String>> manifest,
             LabelledReader.Parser<T> parser,
             FolderReader<T> folders)
             throws IOException {
+        manifest.map(TrainingColumns::featuresIn).ifPresent(this::addFeatures);
         List<T> parts = new ArrayList<>();
         for (Path path : data) {
             LabelledInput input = input(console, path, multiLabel).orElse(null);
             if (input == null) {
                 parts.add(folders.read(path, options(path)));
-            } else if (parts.isEmpty()) {
-                parts.add(input.read(parser));
-                select(input.columns());
-            } else {
+                continue;
+            }
+            manifest.ifPresent(input::forModel);
+            if (!parts.isEmpty()) {
                 input.asFurtherFile();
-                parts.add(input.read(parser));
+            }
+            parts.add(input.read(parser));
+            if (parts.size() == 1 && (manifest.isEmpty() || data.size() > 1)) {
+                select(input.columns());
             }
         }
         return parts;
@@ -145,44 +151,40 @@ public final class DataOptions extends ReadingOptions {
     }
 
     /** Reads data to test a model on, with the training columns that its manifest lists. */
-    public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
-        addFeatures(TrainingColumns.featuresIn(manifest));
- Optional<LabelledInput> input = input(console, Objects.requireNonNull(data), false);
-        input.ifPresent(file -> file.forModel(manifest));
-        Corpus corpus = input.isEmpty()
-                ? CorpusReader.read(data, options(data))
-                : input.get().read(CorpusReader::read);
+    public Corpus readForModel(Console console, List<Path> data, Map<String, String> manifest) throws IOException {
+        Corpus corpus = CorpusReader.join(
+                readEach(console, data, false, Optional.of(manifest), CorpusReader::read, CorpusReader::read));
         report(console, corpus);
         return corpus;
     }
 
+    public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
+        return readForModel(console, List.of(Objects.requireNonNull(data)), manifest);
+    }
+
     /** Reads texts with any number of labels each for training. May change the {@linkplain #columns() columns}. */
     public MultiLabelCorpus readMultiLabel(Console console, List<Path> data, String separator) throws IOException {
+        return readMultiLabel(console, data, separator, Optional.empty());
+    }
+
+    /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */
+    public MultiLabelCorpus readMultiLabel(
+            Console console, List<Path> data, String separator, Optional<Map<String, String>> manifest)
+            throws IOException {
         MultiLabelCorpus corpus = MultiLabelCorpus.join(readEach(
                 console,
                 data,
                 true,
+                manifest,
                 (in, name, options) -> MultiLabelCorpus.read(in, name, options, separator),
                 (folder, options) -> MultiLabelCorpus.read(folder, options, separator)));
         report(console, corpus.texts());
         return corpus;
     }
 
-    /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */
     public MultiLabelCorpus readMultiLabel(
             Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
-        manifest.map(TrainingColumns::featuresIn).ifPresent(this::addFeatures);
- Optional<LabelledInput> input = input(console, data, true);
-        MultiLabelCorpus corpus;
-        if (input.isEmpty()) {
-            corpus = MultiLabelCorpus.read(data, options(data), separator);
-        } else {
-            manifest.ifPresent(input.get()::forModel);
-            corpus = input.get().read((in, name, options) -> MultiLabelCorpus.read(in, name, options, separator));
-            select(input.get().columns());
-        }
-        report(console, corpus.texts());
-        return corpus;
+        return readMultiLabel(console, List.of(data), separator, manifest);
     }
 
     /** Returns empty for a folder or a missing file. */

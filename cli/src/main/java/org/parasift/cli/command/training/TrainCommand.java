@@ -277,7 +277,7 @@ public final class TrainCommand extends BaseCommand {
             bar.step(0, "reading");
             TrainingData labelled = read(from);
             earlier.requireTrainedOn(labelled.corpus());
-            TrainingOptions options = options(labelled.corpus());
+            TrainingOptions options = options(labelled);
             bar.restart(); // the time of encoding says nothing about the time that is left
             outcome = Routes.select(labelled, options).train(new Watch(bar, report.isWanted() ? findings : null));
         }
@@ -323,7 +323,8 @@ public final class TrainCommand extends BaseCommand {
         return TrainingData.of(corpus, columns.columns());
     }
 
-    private TrainingOptions options(Corpus corpus) throws IOException {
+    private TrainingOptions options(TrainingData labelled) throws IOException {
+        Corpus corpus = labelled.corpus();
         TrainingOptions.Builder options = methodOptions()
                 .seed(seed)
                 .bySite(heldOut == HeldOutGroup.SITE)
@@ -334,7 +335,7 @@ public final class TrainCommand extends BaseCommand {
         given(BASE_OPTIONS).ifPresent(options::fineTuningOption);
         scratchOption().ifPresent(options::scratchOption);
         try {
-            options.labels(base.labelOptions(corpus.labels(), true));
+            options.labels(base.labelOptions(labelled));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), corpus.file() + ": " + e.getMessage(), e);
         }

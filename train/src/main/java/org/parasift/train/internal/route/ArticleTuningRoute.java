@@ -46,7 +46,7 @@ final class ArticleTuningRoute implements Route {
 
     @Override
     public Outcome.FineTuning train(Progress progress) {
-        StartingModel base = data.standard(options.start().get());
+        StartingModel base = data.startingModel(options);
         progress.step("fine-tuning", 1, STEPS);
         ArticleFit tuned = new ArticleFit(base, corpus, options.seed());
 
@@ -99,8 +99,8 @@ final class ArticleTuningRoute implements Route {
     }
 
     /** Fits the model from scratch on all rows, which few runs need. */
-    private static ScoredModel finished(LinearTraining scratch) {
-        return scratch.train(LabelOptions.MOST_PROBABLE, List.of());
+    private ScoredModel finished(LinearTraining scratch) {
+        return scratch.train(data.standard(options.labels()).withoutSelection(), List.of());
     }
 
     /** Checks the labels, and compares the chosen model's held-out predictions with the base model under each fold's topic filter. */

@@ -84,10 +84,11 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
             int before = PER_CANDIDATE * tried.size();
             progress.step("cross-validating", before, steps);
             Progress part = progress.part(before, before + PER_CANDIDATE, steps);
-            MultiLabelValidation own = MultiLabelValidation.of(corpus, split, candidate, options.seed(), percent -> {
-                Interrupts.check();
-                part.advance("fitting", percent, 100);
-            });
+            MultiLabelValidation own = MultiLabelValidation.of(
+                    corpus, split, candidate, options.labels().thresholds(), options.seed(), percent -> {
+                        Interrupts.check();
+                        part.advance("fitting", percent, 100);
+                    });
             tried.add(new Tried(candidate, own.scores()));
             if (best == null || own.objective() > best.objective()) {
                 best = own;

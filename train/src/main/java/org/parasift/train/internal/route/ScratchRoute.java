@@ -1,5 +1,4 @@
 package org.parasift.train.internal.route;
-import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
 import org.parasift.train.internal.options.Candidate;
@@ -62,12 +62,8 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
                 options.anyway() ? Optional.empty() : reversedLabels());
     }
 
-    /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */
     private LabelOptions labelOptions() {
-        boolean isForCleaning = !data.corpus().standalone() && CleaningLabels.areStandard(data.corpus());
-        return new LabelOptions(
-                options.labels().choosesThresholds() && options.hasDefaultMethod() && !isForCleaning,
-                options.labels().dropLabels());
+        return options.labels().suitedTo(data.corpus());
     }
 
     /** Says how to get a model that is safe for articles, if this one removes paragraphs. */

@@ -61,12 +61,12 @@ final class TextTuningRoute implements Route {
         this.options = options;
         this.corpus = data.standard();
         this.labels = corpus.labels();
-        this.labelOptions = new LabelOptions(options.labels().choosesThresholds(), List.of());
+        this.labelOptions = data.standard(options.labels());
     }
 
     @Override
     public Outcome.FineTuning train(Progress progress) {
-        StartingModel base = data.standard(options.start().get());
+        StartingModel base = data.startingModel(options);
         Split split = options.split(corpus);
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base.model(), options.seed());
@@ -90,7 +90,7 @@ final class TextTuningRoute implements Route {
         Model tuned = onAll.join();
         boolean allowsThresholds = ModelImpl.of(tuned).singleTexts().isPresent();
         ThresholdChoice thresholds =
-                ThresholdChoice.of(folds, labels, allowsThresholds ? labelOptions : LabelOptions.MOST_PROBABLE);
+                ThresholdChoice.of(folds, labels, allowsThresholds ? labelOptions : labelOptions.withoutSelection());
         List<Prediction> ofTuned = thresholds.predictions();
         List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
         List<Prediction> ofBase = Fold.of(base.model(), labels, rows).predictions();

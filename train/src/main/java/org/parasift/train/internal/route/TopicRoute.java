@@ -24,6 +24,12 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
         if (!FineTuner.supports(base.model()) || !base.model().judgesSubject()) {
             throw CorpusChecks.withoutFilter(corpus, base.name());
         }
+        if (!options.labels().thresholds().isEmpty()) {
+            throw CorpusChecks.invalid(
+                    corpus,
+                    "a threshold for a label on whole articles",
+                    "a threshold of the topic filter; see --topic-threshold");
+        }
         progress.step("correcting the topic filter", 1, STEPS);
         Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);
         if (TopicCounts.of(model.manifest()).isEmpty()) {

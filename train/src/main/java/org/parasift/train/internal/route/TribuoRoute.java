@@ -2,7 +2,6 @@ package org.parasift.train.internal.route;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -13,6 +12,8 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.calibration.DetachedThresholds;
+import org.parasift.train.internal.calibration.ThresholdChoice;
 import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
 import org.parasift.train.internal.fit.TribuoFit;
@@ -47,18 +48,20 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
         Split split = options.split(corpus);
         List<String> labels = corpus.labels();
         // One fold at a time: Tribuo's data sets are large, and its trainers are not all thread-safe.
-        List<Prediction> predictions = new CrossValidator(1).predictions(split.folds(), fold -> {
+        List<List<Prediction>> folds = new CrossValidator(1).map(split.folds(), fold -> {
             progress.step("fold " + (fold + 1) + " of " + split.folds(), fold, split.folds() + 1);
             List<Example> train = split.train(fold);
             if (!CrossValidator.canTrain(train)) {
                 warnings.add("fold " + (fold + 1) + " leaves fewer than two labels to train on, so it is scored with a"
                         + " constant prediction.");
-                return Fold.constant(train, labels, split.test(fold));
+                return Fold.constant(train, labels, split.test(fold)).predictions();
             }
-            return new Fold(
-                    Optional.empty(), new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold)));
+            return new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold));
         });
-        Evaluation evaluation = Evaluation.of(labels, corpus, predictions);
+        ThresholdChoice thresholds = ThresholdChoice.of(folds, labels, options.labels().suitedTo(corpus));
+        Evaluation evaluation = Evaluation.of(labels, corpus, thresholds.predictions());
+        DetachedThresholds detached = new DetachedThresholds(thresholds, labels);
+        detached.warning(folds).ifPresent(warnings::add);
         GuessingCheck.warning(evaluation.scores()).ifPresent(warnings::add);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
@@ -73,6 +76,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
         SortedMap<String, String> manifest =
                 TrainingManifest.of(corpus, split, evaluation, recipe, trainer, options.seed());
         manifest.put("calibration", "none");
+        manifest.putAll(detached.manifest());
         manifest.putAll(model.provenance());
         return new Outcome.Tribuo(REASON, corpus, split, trainer, model, evaluation, manifest, warnings);
     }

@@ -13,6 +13,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.ScoredModel;
 import org.parasift.train.internal.result.TrainingManifest;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -28,9 +29,17 @@ record TuningData(Corpus corpus, CsvColumns columns, CleaningLabels labels) {
     }
 
     /** Returns the model to fine-tune with the standard labels. It keeps its topic filter only if the user's labels allow one. */
-    StartingModel standard(StartingModel given) {
+    StartingModel startingModel(TrainingOptions options) {
+        StartingModel given = options.start().get();
         Model model = CleaningLabels.STANDARD.named(labels.fitting(given.model()));
-        return new StartingModel(model, given.name(), given.development());
+        return new StartingModel(
+                standard(options.labels()).thresholds().applyTo(model), given.name(), given.development());
+    }
+
+    /** Returns the options for the standard labels, of which {@code spam} is removed without being named. */
+    LabelOptions standard(LabelOptions options) {
+        return options.withDropLabels(List.of())
+                .withThresholds(options.thresholds().renamed(labels.names()::standard));
     }
 
     /** Says why the data is fine-tuned on. */
