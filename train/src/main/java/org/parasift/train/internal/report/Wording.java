@@ -3,6 +3,8 @@ package org.parasift.train.internal.report;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.classify.Reason;
+import org.parasift.features.internal.column.FeatureColumn;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.Resources;
 
@@ -62,8 +64,11 @@ public final class Wording {
         if (name.equals("bias")) {
             return "base score (bias)";
         }
-        if (name.startsWith("vector:")) {
-            return "meaning (pretrained vector, dimension " + name.substring("vector:".length()) + ")";
+        if (name.equals(TextTerms.WHOLE_VECTOR)) {
+            return "meaning of the whole text";
+        }
+        if (name.startsWith(FeatureColumn.PREFIX)) {
+            return "column " + name.substring(FeatureColumn.PREFIX.length());
         }
         if (name.startsWith("word:^ ")) {
             return "begins with “" + name.substring("word:^ ".length()) + "”";

@@ -29,6 +29,7 @@ import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.eval.Interrupts;
 import org.parasift.train.internal.fit.BinaryRelevance;
 import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.fit.WordRanking;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -98,7 +99,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         progress.step("completing the model", steps - 1, steps);
         Tried chosen = tried.get(candidates.indexOf(best.candidate()));
         return new Outcome.MultiLabel(
-                REASON, corpus, split, classifier(fit(split, best)), tried, chosen, warnings(chosen.scores()));
+                REASON, corpus, split, classifier(WordRanking.addTo(fit(split, best), corpus)), tried, chosen, warnings(chosen.scores()));
     }
 
     /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */
