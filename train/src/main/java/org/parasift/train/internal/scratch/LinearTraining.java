@@ -27,6 +27,7 @@ import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.fit.LinearTrainer;
 import org.parasift.train.internal.fit.SvmFolds;
+import org.parasift.train.internal.fit.WordRanking;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -120,7 +121,7 @@ public record LinearTraining(
         // This is independent of the scores, so it runs in parallel with them.
         ForkJoinTask<ModelImpl> onAll = ForkJoinTask.adapt(() -> {
                     Model model = svm.map(SvmFolds::model).orElseGet(() -> rows.fit(trainer, options.seed()));
-                    return ModelImpl.of(model).withNames(rows.names(model));
+                    return WordRanking.addTo(compact(model, options), corpus.counted());
                 })
                 .fork();
         CalibrationChoice chosen = calibrate();
@@ -134,8 +135,7 @@ public record LinearTraining(
         if (options.maxFeatures() > 0) {
             manifest.put("compact", Integer.toString(options.maxFeatures()));
         }
-        Model model = ModelImpl.of(compact(onAll.join().with(chosen.calibration()), options))
-                .withGolden(Fitter.GOLDEN);
+        Model model = onAll.join().with(chosen.calibration()).withGolden(Fitter.GOLDEN);
         manifest.putAll(svm.map(SvmFolds::manifest).orElseGet(() -> rows.provenance(trainer)));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
         ScoredModel scored = new ScoredModel(split, evaluation, model, warnings(tried.size()));
