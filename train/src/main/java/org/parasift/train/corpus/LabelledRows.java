@@ -35,6 +35,7 @@ import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -83,6 +84,9 @@ final class LabelledRows {
 
     /** Whether {@code NA} is a label, because the others are {@link Regions}. */
     private boolean naIsRegion;
+
+    /** Whether the file has predictions of Parasift, which has then already read its rows as separate texts. */
+    private boolean hasPredictions;
 
     /** The value in the article column of each standalone text. */
     private final List<String> articleNames = new ArrayList<>();
@@ -225,6 +229,11 @@ final class LabelledRows {
 
     private void addText(DataRecord record, Example.Metadata metadata, List<LineLabels> lists) {
         if (add(record, Integer.toString(rows.size() + 1), 0, metadata)) {
+            if (ids.isEmpty()) {
+                hasPredictions = record.row()
+                        .filter(row -> row.header().names().contains(PredictedRows.LABEL))
+                        .isPresent();
+            }
             articleNames.add(record.text(Field.ARTICLE));
             ids.add(record.text(Field.ID));
             if (kind == Kind.TEXTS) {
@@ -237,7 +246,8 @@ final class LabelledRows {
     private void keepSeparate(Ambiguity shared, List<String> labels) {
         LabelSpellings cleaning = new LabelSpellings(CLEANING);
         boolean teachesCleaning = features.isEmpty() && labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
-        if (shared.isUnclearWhichRows() || (shared.mayBeParagraphs() && teachesCleaning)) {
+        boolean isUnclear = shared.isUnclearWhichRows() || (shared.mayBeParagraphs() && teachesCleaning);
+        if (isUnclear && !hasPredictions) {
             throw shared.refusal();
         }
         String column = quote(shared.column());

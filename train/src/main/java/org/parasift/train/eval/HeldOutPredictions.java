@@ -20,7 +20,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.internal.data.RowId;
+import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.metrics.LabelIndex;
 
 /**
@@ -57,9 +57,10 @@ public final class HeldOutPredictions {
      */
     public static HeldOutPredictions of(Evaluation evaluation, Corpus data) {
         LabelIndex labels = new LabelIndex(evaluation.scores().labels());
+        RowIds ids = new RowIds(data);
         Stream<HeldOutRow> rows = inOrderOf(data, evaluation.predictions())
                 .map(prediction -> new HeldOutRow(
-                        RowId.of(data, prediction.example()),
+                        ids.of(prediction.example()),
                         prediction.example(),
                         List.of(prediction.example().label()),
                         List.of(prediction.label()),
@@ -114,14 +115,15 @@ public final class HeldOutPredictions {
      */
     public static HeldOutPredictions of(
             List<String> labels, MultiLabelCorpus data, IntFunction<Predicted> predictions) {
+        RowIds ids = new RowIds(data.texts());
         Stream<HeldOutRow> rows = IntStream.range(0, data.size())
                 .parallel()
-                .mapToObj(text -> row(labels, data, text, predictions.apply(text)));
+                .mapToObj(text -> row(labels, data, ids, text, predictions.apply(text)));
         return new HeldOutPredictions(
                 data.texts(), rows, new PredictionsTable.LabelList(data.separator()));
     }
 
-    private static HeldOutRow row(List<String> labels, MultiLabelCorpus data, int text, Predicted predicted) {
+    private static HeldOutRow row(List<String> labels, MultiLabelCorpus data, RowIds ids, int text, Predicted predicted) {
         Example example = data.texts().counted().get(text);
         List<String> actual = data.labels(text);
         ToDoubleFunction<String> probability = predicted.probability();
@@ -132,7 +134,7 @@ public final class HeldOutPredictions {
                 .max()
                 .orElse(0);
         return new HeldOutRow(
-                RowId.of(data.texts(), example),
+                ids.of(example),
                 example,
                 actual,
                 predicted.labels(),

@@ -8,7 +8,8 @@ import org.parasift.train.corpus.Example;
 /**
  * A row of {@link HeldOutPredictions}. Unless the model is a multi-label one, each list has one element.
  *
- * @param id the row's value in the id column, or else its place as {@code FILE:LINE}
+ * @param id the row's value in the id column, as {@code FILE#ID} if several files have it; or else its place as {@code
+ *     FILE:LINE}
  * @param example the labelled row
  * @param labels the actual labels
  * @param predicted the predicted labels, the most probable first

@@ -20,7 +20,7 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.data.RowId;
+import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.text.SeveralLabels;
 
 /**
@@ -82,10 +82,11 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
         }
         Set<String> articles =
                 scored.stream().map(row -> row.example().article().id()).collect(Collectors.toSet());
+        RowIds ids = new RowIds(corpus);
         return corpus.examples().stream()
                 .filter(row -> !row.isCounted() && articles.contains(row.article().id()))
                 .map(row -> new HeldOutRow(
-                        RowId.of(corpus, row),
+                        ids.of(row),
                         row,
                         row.label().isEmpty() ? List.of() : List.of(row.label()),
                         List.of(),
@@ -103,6 +104,8 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
         if (!corpus.standalone()) {
             columns.add(new Column<>("article", row -> Cell.of(row.example().article().id())));
             columns.add(new Column<>("paragraph", row -> Cell.of(row.example().paragraph())));
+        } else if (rows.stream().anyMatch(PredictionsTable::isGroupedByArticle)) {
+            add(columns, "article_id", row -> row.metadata().group());
         }
         for (String name : ColumnFeatures.names(corpus)) {
             add(columns, name, row -> row.metadata().columns().getOrDefault(name, ""));
@@ -126,6 +129,12 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
         if (columns.stream().noneMatch(column -> column.name().equalsIgnoreCase(name))) {
             columns.add(new Column<>(name, row -> Cell.of(value.apply(row.example()))));
         }
+    }
+
+    /** Returns whether a text must stay in one fold with others, for another reason than sharing their id. */
+    private static boolean isGroupedByArticle(HeldOutRow row) {
+        Example.Metadata metadata = row.example().metadata();
+        return !metadata.group().isEmpty() && !metadata.group().equals(row.id());
     }
 
     /** A blank cell means yes. A paragraph without a label gets one too, so that it counts once it is labelled. */

@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.field.WrittenText;
 import org.parasift.io.internal.json.JsonStrings;
+import org.parasift.io.internal.record.RowExcerpt;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.io.internal.write.OutputNames;
-import org.parasift.io.internal.write.TableLines;
 
 /** Writes rows with fixed columns to a file, in the format and compression that its name selects. The default is CSV. */
 public final class RowFile {
@@ -91,9 +94,15 @@ public final class RowFile {
     }
 
     private static String tsvLine(Object[] values) {
-        StringBuilder line = new StringBuilder();
-        new TableLines('\t').append(line, values);
-        return line.toString();
+        return Stream.of(values)
+                .map(value -> tsvCell(FormulaEscape.escape(value.toString())))
+                .collect(Collectors.joining("\t", "", "\n"));
+    }
+
+    /** In a cell without quotes, a backslash and an n would be read as a line break. */
+    private static String tsvCell(String value) {
+        String cell = RowExcerpt.quote(value, '\t');
+        return cell.equals(value) && WrittenText.hasEscapedLineBreak(cell) ? cell.replace("\\", "\\\\") : cell;
     }
 
     private static <R> void writeObjects(Writer out, List<Column<R>> columns, List<R> rows, String separator)

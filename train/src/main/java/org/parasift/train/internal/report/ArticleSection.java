@@ -17,14 +17,18 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.data.RowId;
+import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.html.Html;
 
 /** The articles with the most errors and the most confident errors, with their explanations. */
-record ArticleSection(ReportData report) {
+record ArticleSection(ReportData report, RowIds ids) {
     private static final int CHARS = 1500;
     private static final int ERROR_CHARS = 400;
     private static final String NOTHING = "no features";
+
+    ArticleSection(ReportData report) {
+        this(report, new RowIds(report.corpus()));
+    }
 
     View articles() {
         Map<String, List<Example>> unsure = Example.byArticle(report.corpus().examples().stream()
@@ -118,7 +122,7 @@ record ArticleSection(ReportData report) {
     /** Returns the ID of a paragraph's article, or the id of a text as in the file of predictions. */
     private String name(Example example) {
         return report.corpus().standalone()
-                ? RowId.withoutFolders(report.corpus(), example)
+                ? ids.withoutFolders(example)
                 : example.article().id();
     }
 
