@@ -9,48 +9,33 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.OverwriteGuard;
-import org.parasift.cli.command.options.ReportOption;
-import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.DropLabels;
-import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.client.ClientBatches;
 import org.parasift.cli.internal.folder.EarlierResults;
 import org.parasift.cli.internal.folder.FolderTarget;
 import org.parasift.cli.internal.folder.InPlaceCleaning;
-import org.parasift.cli.internal.folder.ReplacementPlan;
-import org.parasift.cli.internal.folder.StagedFiles;
 import org.parasift.cli.internal.recovery.InPlaceLog;
-import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.recovery.RecoveryFiles;
 import org.parasift.cli.internal.recovery.Rejects;
-import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.Checkpoint;
-import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.files.RecordLimit;
-import org.parasift.io.internal.stream.AtomicFile;
-import org.parasift.io.internal.template.TemplateOverrides;
-import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.OutputTarget.Scope;
 import org.parasift.train.internal.report.CleaningReport;
 import org.parasift.train.internal.report.CleaningSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
- * Writes articles without the paragraphs that the model drops. This class checks the options and opens the outputs. A
- * {@link RecordCleaner} cleans each record, and a {@link StreamSink} or {@link FolderSink} writes it.
+ * Writes articles without the paragraphs that the model drops. This class checks the files and the model, and reports the
+ * result. A {@link CleanRun} fills the outputs: a {@link RecordCleaner} cleans each record, and a {@link StreamSink} or
+ * {@link FolderSink} writes it.
  */
 @Command(name = "clean", header = "Removes boilerplate from articles.", footer = """
                 Writes each article without the paragraphs that the model drops, and without boilerplate inside the \
@@ -75,91 +60,8 @@ import picocli.CommandLine.Option;
 public final class CleanCommand extends ArticleCommand {
     private static final Set<String> FILE_OPTIONS = Set.of("--output", "--removed", "--rejects", "--report");
 
-    @Option(
-            names = "--to",
-            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
-            preprocessor = MarkdownOption.NotAFormat.class,
-            description = "text, csv, tsv, jsonl or json (default: from the suffix of -o; otherwise like the input).")
-    private OutputFormat to = OutputFormat.TEXT;
-
     @Mixin
-    private final MarkdownOption markdown = new MarkdownOption();
-
-    @Option(
-            names = "--out-dir",
-            paramLabel = "FOLDER",
-            description =
-                    "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
-                            + " Rows and JSON Lines become JSON, and other JSON files stay whole."
-                            + " If FOLDER is the input, its files are cleaned in place. With --resume, files whose input is unchanged are skipped.")
-    private @Nullable Path folder;
-
-    @Option(
-            names = "--anyway",
-            description =
-                    "With --out-dir and --resume, also keep files that were written with another model or other options.")
-    private boolean anyway;
-
-    @Option(
-            names = "--removed",
-            paramLabel = "FILE",
-            description =
-                    "Log the removed text as JSONL, with offsets, label, probability and reason, for 'restore' (default in place: NAME.parasift.removed, beside the input).")
-    private @Nullable Path removed;
-
-    @Option(
-            names = "--keep-at-least",
-            converter = OptionValues.Share.class,
-            paramLabel = "FRACTION",
-            description =
-                    "Leave an article unchanged if less than this fraction of its text would remain, such as 0.3.")
-    private @Nullable Double least;
-
-    @Option(
-            names = "--results",
-            description =
-                    "Add each article's outcome, topic, topic probability, number of removed paragraphs and segments, and"
-                            + " language as columns of CSV and TSV output. JSON output always has them.")
-    private boolean results;
-
-    @Option(
-            names = "--mark-duplicates",
-            description =
-                    "Mark each article whose cleaned text nearly equals an earlier one's with that article's id, in"
-                            + " the column parasift_duplicate_of or as duplicate_of in JSON. No article is removed. Cannot be"
-                            + " combined with --out-dir or --resume.")
-    private boolean markDuplicates;
-
-    @Option(
-            names = "--skip-off-topic",
-            description = "Leave off-topic articles out instead of writing them without text.")
-    private boolean skipOffTopic;
-
-    @Option(
-            names = "--rejects",
-            paramLabel = "FILE",
-            description =
-                    "Write the dropped off-topic articles unchanged to FILE, in the input's format unless the suffix"
-                            + " selects another. A folder such as rejects/ gets one file per article.")
-    private @Nullable String rejectsName;
-
-    @Option(
-            names = "--csv-safe",
-            description = "Also escape formulas in the cells that are copied from a CSV or TSV file.")
-    private boolean csvSafe;
-
-    @Option(
-            names = "--learn-templates",
-            description = "First find the boilerplate that recurs on each site of the input, as 'parasift templates'"
-                    + " does, and remove it too. The rows of a --templates file take precedence.")
-    private boolean learnTemplates;
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
-    /** Lets the Python package use one process for all its calls: this field holds a record's {@code ClientRequest}. */
-    @Option(names = "--request-field", hidden = true)
-    private @Nullable String requestField;
+    private final CleanOptions options = new CleanOptions();
 
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
@@ -172,49 +74,41 @@ public final class CleanCommand extends ArticleCommand {
     /** The file that {@code -o} names, if it is also the input. */
     private @Nullable Path replacedFile;
 
-    @SuppressWarnings("NullAway.Init") // set by run
-    private RecoveryFiles recovery;
-
     @SuppressWarnings("NullAway.Init") // set by checkFiles
     private OutputTarget target;
 
-    private boolean isLogComplete;
-
-    /** Describes the layout and speed of the finished run; null if it needs no summary. */
-    private @Nullable String runDetails;
-
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
-        input.readForMarkdown(markdown.isSet());
-        if (folder == null) {
-            folder = output.takeFolder().orElse(null);
+        input.readForMarkdown(options.markdown.isSet());
+        if (options.folder == null) {
+            options.folder = output.takeFolder().orElse(null);
         }
-        Optional<OutputFormat> named = output.namedFormat(to, List.of(OutputFormat.values()));
+        Optional<OutputFormat> named = output.namedFormat(options.to, List.of(OutputFormat.values()));
         if (named.isPresent()) {
-            to = named.get();
-        } else if (folder == null) {
-            to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
+            options.to = named.get();
+        } else if (options.folder == null) {
+            options.to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
         }
-        target = new OutputTarget(to, output.choice(named), folder == null ? input.scope() : Scope.ONE_RECORD);
+        target = new OutputTarget(options.to, output.choice(named), options.folder == null ? input.scope() : Scope.ONE_RECORD);
         input.readFor(target);
-        check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
-        check(!"-".equals(rejectsName), "--rejects requires a file or folder");
-        rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
+        check(!options.results || options.to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
+        check(!"-".equals(options.rejectsName), "--rejects requires a file or folder");
+        rejects = options.rejectsName == null ? null : new Rejects(spec, options.rejectsName);
         input.emptyRows = true;
         List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, FILE_OPTIONS);
-        if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
+        if (options.folder != null && FolderTarget.isPartlyReplaced(options.folder)) {
             // They are complete, and would count as inputs if they are in the folder.
             outputs.removeIf(
                     file -> file.option().equals("--removed") || file.option().equals("--rejects"));
         }
-        if (!writesFiles() || OptionValues.isDash(removed) || report.instead()) {
+        if (!writesFiles() || OptionValues.isDash(options.removed) || options.report.instead()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
         replacedFile = replacedFile();
-        Set<String> options = Set.of("--output", "--removed", "--rejects", "--report", "--out-dir");
-        boolean fillsFolder = (folder != null && Files.isDirectory(folder))
+        Set<String> outputOptions = Set.of("--output", "--removed", "--rejects", "--report", "--out-dir");
+        boolean fillsFolder = (options.folder != null && Files.isDirectory(options.folder))
                 || (rejects != null && rejects.file().isEmpty());
-        return new OverwriteGuard(spec, options, outputs, replacedFile != null, fillsFolder);
+        return new OverwriteGuard(spec, outputOptions, outputs, replacedFile != null, fillsFolder);
     }
 
     private @Nullable Path replacedFile() throws IOException {
@@ -230,26 +124,29 @@ public final class CleanCommand extends ArticleCommand {
 
     @Override
     protected void run() throws IOException {
-        checkOptions();
+        options.check(this, output.toFile(), resume);
         load();
-        cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
+        cleaner = cleaner.keepAtLeast(options.least == null ? 0 : options.least);
         Model read = classifier.model();
         checkModel(read);
-        page = report.isWanted() ? new CleaningReport(read) : null;
-        duplicates = markDuplicates ? new DuplicateMarks() : null;
-        recovery = recoveryFiles();
+        page = options.report.isWanted() ? new CleaningReport(read) : null;
+        duplicates = options.markDuplicates ? new DuplicateMarks() : null;
+        RecoveryFiles recovery = recoveryFiles();
+        CleanRun run = new CleanRun(this, options, console, target, recovery, rejects, () -> recordCleaner(recovery));
         RunSummary runSummary = new RunSummary(console, summary, outcomes);
+        boolean wasReplaced = false;
         try {
-            if (resume && recovery.hasReplacedFile(describeRun())) {
+            if (resume && recovery.hasReplacedFile(run.describeRun())) {
                 console.complain(replacedFile + ": the interrupted run had already replaced it"
                         + (page == null ? "" : ", so no report was written"));
                 TemplateCheckpoint.beside(Objects.requireNonNull(replacedFile), "")
                         .delete();
-                isLogComplete = true;
+                wasReplaced = true;
             } else {
-                clean(read, runSummary);
+                clean(run, read, runSummary);
             }
         } finally {
+            boolean isLogComplete = wasReplaced || run.isLogComplete();
             InPlaceLog log = recovery.inPlace();
             if (log != null && isLogComplete && !writesToStandardError()) {
                 runSummary.tellUndo(log);
@@ -266,64 +163,43 @@ public final class CleanCommand extends ArticleCommand {
         if (rescue.hasIds()) {
             return super.idCheck();
         }
-        boolean showsIds = report.isWanted() || removed != null || replacedFile != null || folder != null;
+        boolean showsIds = options.report.isWanted() || options.removed != null || replacedFile != null || options.folder != null;
         return new IdCheck(
-                showsIds, _ -> false, folder == null ? _ -> false : EarlierResults.among(input.names(), folder));
+                showsIds, _ -> false, options.folder == null ? _ -> false : EarlierResults.among(input.names(), options.folder));
     }
 
-    @SuppressWarnings("try") // the rejects are only closed here
-    private void clean(Model read, RunSummary runSummary) throws IOException {
+    /** Cleans the input, and then writes the warnings, the report and the summary. */
+    private void clean(CleanRun run, Model read, RunSummary runSummary) throws IOException {
         markOutputFolders();
-        try (Rejects rejected = rejects;
-                InputReadings readings = learnTemplates
-                        ? InputReadings.repeated(console, input)
-                        : InputReadings.streaming(console, input)) {
-            if (folder == null) {
-                cleanToStream(readings);
-            } else {
-                cleanToFolder(readings, folder);
-            }
-        }
+        Optional<CleanRun.Result> result = run.clean();
+        exitCode = result.map(CleanRun.Result::exitCode).orElse(exitCode);
+        Optional<String> details = result.flatMap(done -> summaryDetails(done.records()));
         console.out().flush();
-        if (requestField == null) { // a client asks for the warnings on each of its batches
+        if (options.requestField == null) { // a client asks for the warnings on each of its batches
             coverage.warn(console);
         }
         if (usesTemplates()) {
             outcomes.tellTemplates(console);
         }
-        outcomes.tell(console, read, skipOffTopic);
+        outcomes.tell(console, read, options.skipOffTopic);
         if (duplicates != null) {
             duplicates.warn(console);
         }
         if (page != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
-            report.write(console, page, read, Rerun.of(spec, isInPlace(), piped));
+            options.report.write(console, page, read, Rerun.of(spec, run.isInPlace(), piped));
         }
-        if (runDetails != null) {
-            runSummary.tell(runDetails, page != null, duplicates);
-        }
+        details.ifPresent(text -> runSummary.tell(text, page != null, duplicates));
     }
 
-    private void checkOptions() {
-        check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
-        check(!resume || writesFiles(), "--resume requires -o FILE or --out-dir");
-        check(!anyway || (resume && folder != null), "--anyway requires --out-dir and --resume");
-        check(!anyway || (removed == null && rejects == null), "--anyway cannot continue --removed or --rejects");
-        check(!OptionValues.isDash(removed) || writesFiles(), "--removed - requires -o FILE or --out-dir");
-        check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
-        check(
-                !report.instead() || (writesFiles() && !OptionValues.isDash(removed)),
-                "--report - requires all other output to go to files");
-        check(!learnTemplates || requestField == null, "--learn-templates cannot answer requests one by one");
-        if (markDuplicates) {
-            check(
-                    folder == null,
-                    "--mark-duplicates requires one output, not a folder (use -o FILE.csv or -o FILE.jsonl)");
-            check(
-                    to != OutputFormat.TEXT,
-                    "--mark-duplicates requires a table or JSON (use -o FILE.csv or --to jsonl)");
-            check(!resume, "--resume cannot continue --mark-duplicates, which compares all articles (omit --resume)");
+    /** Describes the layout and speed of a run that ends with a summary. A client's requests are not all articles, so they are only counted. */
+    private Optional<String> summaryDetails(DocumentRun records) {
+        if (options.requestField != null) {
+            records.sum();
+            return Optional.empty();
         }
+        boolean hasSummary = !writesToStandardError() && (page != null || !records.isSingleFailure());
+        return hasSummary ? Optional.of(records.details()) : Optional.empty();
     }
 
     private void checkModel(Model read) {
@@ -335,114 +211,11 @@ public final class CleanCommand extends ArticleCommand {
                             + "); " + DropLabels.ADVICE
                             + ", or use predict or classify to write the labels, or --drop to remove phrases";
         }
-        if (!cannotClean.isEmpty() && requestField == null) {
+        if (!cannotClean.isEmpty() && options.requestField == null) {
             throw new NoModelException(cannotClean);
         }
-        if (learnTemplates) {
+        if (options.learnTemplates) {
             model.requireTemplateSupport(read);
-        }
-    }
-
-    /** Describes everything that must match to resume a run. Call it before any learned templates are added. */
-    private String describeRun() {
-        return describe(target.name(), settings(), rejects == null ? "" : " rejects " + rejectsName);
-    }
-
-    private String describe(String format, String settings, String otherOutputs) {
-        return "clean " + format + " " + settings + (least == null ? "" : " keep " + least)
-                + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
-    }
-
-    private boolean writesFiles() {
-        return folder != null || output.toFile();
-    }
-
-    private boolean usesTemplates() {
-        return learnTemplates || !classifier.model().templates().isEmpty();
-    }
-
-    /** Cleans into one file or to standard output. */
-    private void cleanToStream(InputReadings readings) throws IOException {
-        Optional<TemplateCheckpoint> checkpoint = output.file()
-                .filter(file -> !AtomicFile.isDevice(file))
-                .map(file -> TemplateCheckpoint.beside(file, describeRun()));
-        withRecoveryFiles(files -> {
-            recovery.open(files);
-            prepareTemplates(readings, checkpoint);
-            fillStream(readings, files, recovery.log(files));
-            recovery.finish(files);
-        });
-        isLogComplete = true;
-        if (checkpoint.isPresent()) {
-            checkpoint.get().delete();
-        }
-    }
-
-    private void fillStream(InputReadings readings, @Nullable OutputFiles files, @Nullable LogOutput spans)
-            throws IOException {
-        OutputFiles own = output.toFile() ? files : null;
-        CleanedRecords records = new CleanedRecords(recordOptions(), markDuplicates);
-        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
-        scanColumns(readings, records);
-        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(isInPlace());
-        exitCode = sink.fill(run);
-        finished(run);
-    }
-
-    /** Cleans into one file per record. No input is replaced until the log and the rejects are complete. */
-    private void cleanToFolder(InputReadings readings, Path path) throws IOException {
-        try (FolderTarget into = new FolderTarget(
-                path, to.suffix(), input.names(), describe(to.name(), recordSettings(), ""), isInPlace())) {
-            into.restrictTo(console.readers());
-            TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
-            if (FolderTarget.isPartlyReplaced(path)) {
-                finishReplacing(into);
-            } else {
-                boolean hasOtherTemplates = resume && checkpoint.isOfOtherRun();
-                if (hasOtherTemplates || (resume && OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
-                    into.refuseOtherCheckpoint(hasOtherTemplates, input.readOptions());
-                }
-                String command = RecordLimit.removeFrom(describeRun());
-                withRecoveryFiles(files -> {
-                    into.recall(resume, anyway, files, !recovery.isEmpty(), input.readOptions());
-                    recovery.open(files);
-                    prepareTemplates(readings, Optional.of(checkpoint));
-                    fillFolder(readings, files, recovery.log(files), into, command);
-                    recovery.finish(files);
-                });
-            }
-            isLogComplete = true;
-            into.apply();
-            checkpoint.delete();
-        }
-    }
-
-    private void finishReplacing(FolderTarget into) throws IOException {
-        Path path = into.path();
-        Optional<ReplacementPlan> interrupted = ReplacementPlan.interrupted(path);
-        check(
-                resume && interrupted.filter(ReplacementPlan::isRestore).isEmpty(),
-                path + ": an interrupted run has replaced only some of the files ("
-                        + interrupted.map(ReplacementPlan::hint).orElse("add --resume") + ")");
-        into.finishReplacing(RecordLimit.removeFrom(describeRun()));
-        console.complain(path + ": replaced the remaining files of the interrupted run");
-    }
-
-    @SuppressWarnings("try") // the staged files are only closed here
-    private void fillFolder(
-            InputReadings readings,
-            @Nullable OutputFiles files,
-            @Nullable LogOutput spans,
-            FolderTarget into,
-            String command)
-            throws IOException {
-        try (StagedFiles staged = into.begin(command)) {
-            scanColumns(readings, null);
-            DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
-            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
-            into.prepare();
-            finished(run);
         }
     }
 
@@ -451,64 +224,29 @@ public final class CleanCommand extends ArticleCommand {
         InPlaceLog inPlace = null;
         if (replacedFile != null) {
             inPlace = newLog(replacedFile);
-        } else if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
-            inPlace = InPlaceLog.latest(folder, removed);
-        } else if (folder != null
-                && InPlaceCleaning.replacesInput(folder, input.names(), input.readOptions(), target)) {
-            inPlace = newLog(folder);
+        } else if (options.folder != null && FolderTarget.isPartlyReplaced(options.folder)) {
+            inPlace = InPlaceLog.latest(options.folder, options.removed);
+        } else if (options.folder != null
+                && InPlaceCleaning.replacesInput(options.folder, input.names(), input.readOptions(), target)) {
+            inPlace = newLog(options.folder);
         }
-        RecoveryFiles files = new RecoveryFiles(console, removed, inPlace, rejects, output.toFile() ? 1 : 0);
+        RecoveryFiles files = new RecoveryFiles(console, options.removed, inPlace, rejects, output.toFile() ? 1 : 0);
         check(
                 !files.wouldReplaceOnlyCopy(),
-                removed + ": --removed would overwrite " + OverwriteGuard.ONLY_COPY + " (choose another name)");
+                options.removed + ": --removed would overwrite " + OverwriteGuard.ONLY_COPY + " (choose another name)");
         return files;
     }
 
     private InPlaceLog newLog(Path target) throws IOException {
-        return resume ? InPlaceLog.resumed(target, removed) : InPlaceLog.next(target, removed);
+        return resume ? InPlaceLog.resumed(target, options.removed) : InPlaceLog.next(target, options.removed);
     }
 
-    private boolean isInPlace() {
-        return recovery.inPlace() != null;
+    private boolean writesFiles() {
+        return options.folder != null || output.toFile();
     }
 
-    private void withRecoveryFiles(SingleOutputOption.FilesBody body) throws IOException {
-        withOutputFiles(recovery.paths(), this::describeRun, files -> {
-            recovery.failOnClosedPipe(files, report);
-            body.write(files);
-        });
-    }
-
-    /** Adds the learned templates to the cleaner: those of an interrupted run, or else new ones. */
-    private void prepareTemplates(InputReadings readings, Optional<TemplateCheckpoint> checkpoint) throws IOException {
-        Optional<SiteTemplates> saved =
-                resume && checkpoint.isPresent() ? checkpoint.get().read() : Optional.empty();
-        SiteTemplates learned = saved.isPresent() ? saved.get() : learn(readings, checkpoint);
-        if (learnTemplates) {
-            addTemplates(TemplateOverrides.learnedUnder(model.templates(), learned));
-        }
-    }
-
-    private SiteTemplates learn(InputReadings readings, Optional<TemplateCheckpoint> checkpoint) throws IOException {
-        if (checkpoint.isPresent()) {
-            checkpoint.get().delete();
-        }
-        SiteTemplates learned = learnTemplates
-                ? new TemplateLearning(console, readings, input.threads()).learnUnder(classifier, model.templates())
-                : SiteTemplates.NONE;
-        if (checkpoint.isPresent() && learnTemplates) {
-            checkpoint.get().write(learned);
-        }
-        return learned;
-    }
-
-    /** Decides whether the command ends with a summary. A client's requests are not all articles, so they are only counted. */
-    private void finished(DocumentRun run) {
-        if (requestField != null) {
-            run.sum();
-        } else if (!writesToStandardError() && (page != null || !run.isSingleFailure())) {
-            runDetails = run.details();
-        }
+    private boolean usesTemplates() {
+        return options.learnTemplates || !classifier.model().templates().isEmpty();
     }
 
     /** Returns whether a summary would end up inside one of the outputs. */
@@ -517,11 +255,7 @@ public final class CleanCommand extends ArticleCommand {
                 .anyMatch(file -> Destination.isStandardError(file.path()));
     }
 
-    private CleanedRecords.Options recordOptions() {
-        return new CleanedRecords.Options(target, recovery.hasLog(), results, csvSafe, skipOffTopic);
-    }
-
-    private RecordCleaner recordCleaner() {
+    private RecordCleaner recordCleaner(RecoveryFiles recovery) {
         CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
@@ -529,24 +263,10 @@ public final class CleanCommand extends ArticleCommand {
                 input,
                 detailedRecords(),
                 tally,
-                requestField,
+                options.requestField,
                 batches,
                 cannotClean,
                 recovery.hasLog(),
                 duplicates);
-    }
-
-    /** Announces the columns of the output and of the rejects. For a folder, {@code records} is null. */
-    private void scanColumns(InputReadings readings, @Nullable CleanedRecords records) throws IOException {
-        if ((records != null && records.isTable()) || (rejects != null && rejects.mayBeTable())) {
-            ColumnScan.run(readings, input, document -> {
-                if (records != null) {
-                    records.expect(document);
-                }
-                if (rejects != null && document instanceof InputDocument.Text text) {
-                    rejects.expect(text);
-                }
-            });
-        }
     }
 }

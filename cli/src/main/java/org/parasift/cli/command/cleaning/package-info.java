@@ -1,7 +1,7 @@
 /**
  * The commands that apply a model to articles: {@code clean}, {@code templates}, {@code classify}, {@code predict},
  * {@code explain} and {@code restore}. Start with {@link org.parasift.cli.command.cleaning.CleanCommand}, then read
- * {@code RecordCleaner}, {@code StreamSink} and {@code FolderSink}. The commands build on these packages:
+ * {@code CleanRun}, {@code RecordCleaner}, {@code StreamSink} and {@code FolderSink}. The commands build on these packages:
  *
  * <ul>
  *   <li>{@code org.parasift.cli.internal.run}: reading the input and distributing it to threads
