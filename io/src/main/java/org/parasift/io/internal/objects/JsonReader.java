@@ -6,23 +6,13 @@ import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Format;
-import org.parasift.io.internal.field.Field;
-import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.JsonFields;
 import org.parasift.io.internal.field.JsonFields.Problem;
 import org.parasift.io.internal.field.JsonRows;
 import org.parasift.io.internal.field.RecordOptions;
-import org.parasift.io.internal.field.TextField;
 import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.ParsedJson;
 import org.parasift.io.internal.record.BrokenJson;
@@ -36,7 +26,6 @@ import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.record.JsonTable;
 import org.parasift.io.internal.record.RowSampler;
 import org.parasift.io.internal.stream.ByteWindow;
-import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
@@ -47,24 +36,16 @@ import org.parasift.io.internal.stream.TextDecoder;
  */
 public final class JsonReader extends DataReader {
     /** The warning about a wrapper, which applies only if its records are written without it. */
-    public static final String WRAPPER_FIELDS = "fields outside the articles are not copied to them";
-
-    private static final int MAX_NAMES = 100;
+    public static final String WRAPPER_FIELDS = JsonWrappers.OWN_FIELDS;
 
     /** The number of objects that may describe an export before its first wrapper. */
     private static final int MAX_DESCRIPTIONS = 10;
 
     private final JsonSequence objects;
     private final JsonFields fields;
-    private final boolean labelled;
-    private final Map<Field, String> told = new EnumMap<>(Field.class);
-    private boolean hasText;
-
-    private final JsonNesting nesting;
-
-    /** The names of the members in which wrappers have held records. */
-    private final Set<String> arrays = new HashSet<>();
-
+    private final JsonWrappers wrappers;
+    private final JsonExcerpts excerpts;
+    private final ObjectRecords records;
     private final RowSampler sampler;
 
     /** Decodes lines on trial, so it must not count replaced bytes. */
@@ -82,16 +63,11 @@ public final class JsonReader extends DataReader {
     private boolean hasRecordOutsideWrapper;
     private boolean mayHoldSeveral = true;
 
-    private @Nullable Layout layout;
-    private boolean mayWait;
     private boolean findsLast;
     private long returned;
 
     /** The record after the one last returned, or what reading it threw. */
     private RowSampler.@Nullable Source following;
-
-    private long elements;
-    private boolean blankTexts;
 
     /** Reads decompressed bytes; {@code before} holds the blank lines that ended the previous file. */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
@@ -103,14 +79,15 @@ public final class JsonReader extends DataReader {
         String mark = window.input().isMarked() ? "\uFEFF" : "";
         this.objects = new JsonSequence(window, options, notices, before + mark);
         this.fields = new JsonFields(options, notices);
-        this.nesting = new JsonNesting(fields);
-        this.labelled = options.fields().isWanted(Field.LABEL);
+        this.wrappers = new JsonWrappers(objects, window, fields, options, notices);
+        this.excerpts = new JsonExcerpts(objects, window, options.name());
+        this.records = new ObjectRecords(objects, fields, texts, articles, options, notices);
         this.sampler = new RowSampler(articles, fields.otherNames(), this::read, this::isIdle);
     }
 
     /** Sets whether a text that is null, NaN or an empty array is read as empty instead of failing the record. */
     public JsonReader withBlankTexts(boolean allowed) {
-        blankTexts = allowed;
+        records.allowBlankTexts(allowed);
         return this;
     }
 
@@ -121,7 +98,7 @@ public final class JsonReader extends DataReader {
      * @param findsLast whether to read one record ahead, so that the last one has the {@linkplain JsonExcerpt#tail end of the file}
      */
     public JsonReader lookingAhead(boolean waits, boolean findsLast) {
-        this.mayWait = waits;
+        excerpts.waitForEnd(waits);
         this.findsLast = findsLast;
         return this;
     }
@@ -130,7 +107,7 @@ public final class JsonReader extends DataReader {
     public @Nullable DataRecord next() throws IOException {
         DataRecord record = following == null ? sampler.next() : following.read();
         following = null;
-        if (record == null || !findsLast || layout == Layout.RECORD_LINES) {
+        if (record == null || !findsLast || excerpts.isRecordLines()) {
             return record;
         }
         returned++;
@@ -219,21 +196,17 @@ public final class JsonReader extends DataReader {
             }
             throw e;
         }
-        boolean wrapper = found.text() == null
-                ? found.has(Problem.ABSENT) || (found.has(Problem.ERROR_RESPONSE) && isIncidental(line, found, ""))
-                : isIncidental(line, found, found.text());
-        if (wrapper
-                && unwrap(
-                        line, found.text() == null && isEmptyPage(found.object().tree()))) {
+        if (wrappers.mayBeWrapper(line, found)
+                && unwrap(line, found.text() == null && wrappers.isEmptyPage(found.object().tree()))) {
             return;
         }
         boolean describes = mayDescribeWrappers(line, found);
-        if (describes && !arrays.isEmpty()) {
+        if (describes && wrappers.hasSeenArray()) {
             objects.open(List.of(), false);
         } else if (describes && descriptions.size() < MAX_DESCRIPTIONS) {
-            descriptions.add(record(line, found, excerpt(body, false), Optional.empty()));
+            descriptions.add(record(line, found, excerpts.take(body, false), Optional.empty()));
         } else {
-            add(record(line, found, excerpt(body, false), Optional.empty()));
+            add(record(line, found, excerpts.take(body, false), Optional.empty()));
         }
     }
 
@@ -244,8 +217,8 @@ public final class JsonReader extends DataReader {
         if (table.isEmpty()) {
             return JsonRows.isKeyed(tree, options.fields()) && unwrap(line, false);
         }
-        notices.add("read one JSON object as a table of records", where());
-        JsonExcerpt whole = excerpt(body, true);
+        notices.add("read one JSON object as a table of records", place(objects.line()));
+        JsonExcerpt whole = excerpts.take(body, true);
         JsonExcerpt none = new JsonExcerpt("", "", "", "", whole.layout(), Place.OTHER);
         List<String> rows = table.get().rows();
         for (int i = 0; i < rows.size(); i++) {
@@ -256,200 +229,44 @@ public final class JsonReader extends DataReader {
                 add(record(object, fields.find(object), excerpt, Optional.of(row)));
             } catch (MalformedDataException e) {
                 JsonObject unread = new JsonObject(object, "", 0, 0, "", excerpt, Optional.of(row));
-                add(failed(String.valueOf(e.getMessage()), null, unread));
+                add(records.failed(String.valueOf(e.getMessage()), null, unread));
             }
         }
         return true;
     }
 
-    /** Returns whether an object has no sign of an article, like the header of an SQL export. A line on a pipe cannot wait. */
+    /** Returns whether an object may describe an export, like the header of an SQL dump. A line on a pipe cannot wait. */
     private boolean mayDescribeWrappers(String line, JsonFields.Found found) {
-        if (!found.has(Problem.ABSENT)
-                || hasRecordOutsideWrapper
-                || !(objects.isInArray() || findsLast)
-                || objects.isInWrapper()) {
-            return false;
-        }
-        JsonNode object = found.object().tree();
-        return found.id() == null
-                && !JsonNesting.hasTitle(object)
-                && !object.has("url")
-                && nesting.contents(line).unread().isEmpty();
-    }
-
-    /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
-    private boolean isIncidental(String line, JsonFields.Found found, String text) {
-        if ((hasText && arrays.isEmpty()) || line.indexOf('{', 1) < 0) {
-            return false;
-        }
-        JsonNode object = found.object().tree();
-        List<String> path = fields.path(object);
-        boolean nested = path.size() > 1 && !options.fields().isNamed(Field.TEXT) && !JsonNesting.hasTitle(object);
-        boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
-        boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
-        // What lies beside a page describes it, so only the articles outside its object count.
-        int own =
-                (int) path.stream().takeWhile(name -> !TextField.isFormat(name)).count();
-        List<String> around = own < path.size() ? path.subList(0, own) : path;
-        return (nested || status)
-                && !around.isEmpty()
-                && nesting.others(object, around).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
-    }
-
-    /** Creates the record of an object. */
-    private DataRecord record(String line, JsonFields.Found located, JsonExcerpt excerpt, Optional<JsonTable.Row> row) {
-        reportNested(line, located);
-        boolean mayBeBlank = blankTexts || (!labelled && (articles.isPending() || articles.inArticles()));
-        JsonFields.Found found = located.text() == null && mayBeBlank ? fields.blank(located) : located;
-        Optional<String> key = objects.isKeyed() && found.id() == null ? key(excerpt) : Optional.empty();
-        String keyMember = key.map(
-                        id -> JsonObject.quote(options.fields().name(Field.ID)) + ": " + JsonObject.quote(id))
-                .orElse("");
-        String id = key.orElse(found.id());
-        String text = Objects.requireNonNullElse(found.text(), "");
-        JsonObject object = new JsonObject(line, text, found.start(), found.end(), keyMember, excerpt, row);
-        if (found.text() == null) {
-            return labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))
-                    ? new DataRecord(objects.line(), number(row.isPresent()), fields.others(found), "", object)
-                    : failed(fields.failure(found), id, object);
-        }
-
-        tell(Field.TEXT, fields.otherText());
-        boolean idElsewhere = found.id() == null && fields.otherNames().containsKey(Field.ID);
-        boolean others = labelled || !articles.isSeparate() || idElsewhere;
-        Map<Field, String> values = others ? fields.others(found) : new EnumMap<>(Field.class);
-        values.put(Field.TEXT, texts.of(text, objects.line()));
-        if (id != null) {
-            values.put(Field.ID, id);
-        }
-        tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
-        hasText = true;
-        fields.check(found, values, objects.line());
-        return new DataRecord(objects.line(), number(row.isPresent()), values, "", object);
-    }
-
-    /** Returns the key of a record in its wrapper, unless it only numbers the records. */
-    private Optional<String> key(JsonExcerpt excerpt) {
-        String written = excerpt.before().substring(excerpt.keyStart());
-        return Optional.of(written)
-                .filter(key -> !key.isEmpty() && !options.fields().isAbsent(Field.ID))
-                .map(key ->
-                        JsonSyntax.tree(key.substring(0, key.lastIndexOf(':'))).asText())
-                .filter(key -> !JsonTable.isNumber(key));
-    }
-
-    /** Returns the excerpt of the current piece, which may be a table of several records. */
-    private JsonExcerpt excerpt(String body, boolean holdsSeveral) throws IOException {
-        Layout own = layout(holdsSeveral);
-        return new JsonExcerpt(
-                objects.takeBetween(), body, window.raw(objects.end(), objects.next()), "", own, Place.OTHER);
-    }
-
-    /** Returns the file's layout, which the first piece decides. */
-    private Layout layout(boolean holdsSeveral) throws IOException {
-        if (layout == null) {
-            String name = Decompression.withoutSuffix(options.name()).toLowerCase(Locale.ROOT);
-            boolean namedJson = name.endsWith(".json");
-            boolean namedLines = !namedJson && Format.of(name).equals(Optional.of(Format.JSONL));
-            boolean isLine = !objects.isInArray() && !window.contains("\n", objects.end() - window.start());
-            if (isLine && namedLines) {
-                layout = holdsSeveral ? Layout.WRAPPER_LINES : Layout.RECORD_LINES;
-            } else if (isLine && !holdsSeveral) {
-                layout = namedJson && isOnlyValue() ? Layout.DOCUMENT : Layout.RECORD_LINES;
-            } else {
-                boolean isOnly = !namedLines && (objects.isInArray() || isOnlyValue());
-                layout = isOnly ? Layout.DOCUMENT : Layout.SEQUENCE;
-            }
-        }
-        return layout;
-    }
-
-    private boolean isOnlyValue() throws IOException {
-        return mayWait && objects.isLast();
+        return found.has(Problem.ABSENT)
+                && !hasRecordOutsideWrapper
+                && (objects.isInArray() || findsLast)
+                && !objects.isInWrapper()
+                && wrappers.isDescription(line, found);
     }
 
     /** Continues with the articles inside the current object. Returns false if it is not a wrapper. */
     private boolean unwrap(String line, boolean isEmptyPage) throws IOException {
-        if (hasText && arrays.isEmpty() && !objects.isInArray()) {
-            return false; // a line of JSONL that lacks its text
-        }
-        JsonNesting.Contents contents = nesting.contents(line);
-        if (contents.starts().isEmpty() && !isEmptyPage) {
+        Optional<JsonNesting.Contents> contents = wrappers.contents(line, isEmptyPage);
+        if (contents.isEmpty()) {
             return false;
         }
-        if (!labelled && !contents.values().isEmpty()) {
-            notices.add(
-                    WRAPPER_FIELDS, where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
-        }
-        layout = descriptions.isEmpty() ? layout : null;
-        layout(true);
+        excerpts.noteWrapper(!descriptions.isEmpty());
         for (DataRecord description : descriptions.reversed()) {
             description.json().ifPresent(json -> objects.putBack(json.excerpt().text()));
-            elements -= objects.isInArray() ? 1 : 0;
+            records.retract();
         }
         descriptions.clear();
-        objects.open(byteOffsets(line, contents.starts()), contents.isKeyed());
-        arrays.addAll(arrays.size() < MAX_NAMES ? contents.arrays() : Set.of());
-        fields.forget();
-        contents.unread().forEach(this::reportUnread);
+        wrappers.open(line, contents.get());
         return true;
     }
 
-    private void reportUnread(String member) {
-        String place = where() + " " + MalformedDataException.quote(member);
-        notices.skip("a text in an unrecognized field", "; see --text-field", place);
-    }
-
-    private boolean isEmptyPage(JsonNode object) {
-        return !JsonNesting.hasTitle(object)
-                && arrays.stream().map(object::path).anyMatch(member -> member.isArray() && member.isEmpty());
-    }
-
-    /** Converts offsets of opening braces from chars to bytes: the nth brace is the same in both. */
-    private List<Integer> byteOffsets(String line, List<Integer> braces) {
-        List<Integer> offsets = new ArrayList<>();
-        int inChars = 0;
-        int inBytes = 0;
-        for (int brace : braces) {
-            while (inChars < brace) {
-                inChars = line.indexOf('{', inChars + 1);
-                do {
-                    inBytes++;
-                } while (window.bytes()[window.start() + inBytes] != '{');
-            }
-            offsets.add(inBytes);
+    private DataRecord record(String line, JsonFields.Found located, JsonExcerpt excerpt, Optional<JsonTable.Row> row) {
+        wrappers.reportNested(line, located);
+        JsonFields.Found found = records.withBlankText(located);
+        if (found.text() != null) {
+            wrappers.noteText();
         }
-        return offsets;
-    }
-
-    /** Reports the articles inside a record, which are not read. */
-    private void reportNested(String line, JsonFields.Found found) {
-        boolean hasBraceOutsideText =
-                line.lastIndexOf('{', found.start() - 1) > 0 || line.indexOf('{', Math.max(1, found.end())) >= 0;
-        if (hasBraceOutsideText) {
-            JsonNode object = found.object().tree();
-            nesting.unread(object, fields.path(object)).forEach(this::reportUnread);
-            String own = Objects.requireNonNullElse(found.text(), "");
-            nesting.others(object, fields.path(object)).stream()
-                    .filter(other -> !nesting.isExcerpt(other, own))
-                    .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));
-        }
-    }
-
-    private String where() {
-        return place(objects.line());
-    }
-
-    /** Reports once that a field is read from an alternative name. */
-    private void tell(Field field, String name) {
-        if (!name.isEmpty() && !name.equals(told.put(field, name))) {
-            options.fields().notice(field, name).ifPresent(notice -> notices.add(notice, options.name()));
-        }
-    }
-
-    /** Returns a record's number: its position in an array, or else its line. */
-    private long number(boolean isInTable) {
-        return objects.isInArray() || isInTable ? ++elements : objects.line();
+        return records.of(line, found, excerpt, row);
     }
 
     /** Returns the failed record of a piece that was read. An object keeps its fields. */
@@ -458,15 +275,15 @@ public final class JsonReader extends DataReader {
             String body = strict.decode(window.bytes(), window.start(), objects.end(), 0);
             String line = JsonObject.onOneLine(body);
             fields.parse(line);
-            return failed(wrong, null, new JsonObject(line, "", 0, 0, "", excerpt(body, false), Optional.empty()));
+            return records.failed(wrong, null, new JsonObject(line, "", 0, 0, "", excerpts.take(body, false), Optional.empty()));
         } catch (MalformedDataException e) {
             return broken(wrong, null);
         }
     }
 
     private DataRecord broken(String wrong, @Nullable String id) throws IOException {
-        JsonExcerpt excerpt = excerpt("", false);
-        return failed(
+        JsonExcerpt excerpt = excerpts.take("", false);
+        return records.failed(
                 wrong,
                 id,
                 new BrokenJson(
@@ -474,13 +291,6 @@ public final class JsonReader extends DataReader {
                         window.raw(window.start(), objects.end()),
                         objects.isComplete(),
                         IoMessages.leavesRestUnread(wrong)));
-    }
-
-    private DataRecord failed(String wrong, @Nullable String id, JsonRecord source) {
-        Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
-        boolean isInTable =
-                source instanceof JsonObject object && object.tableRow().isPresent();
-        return new DataRecord(objects.line(), number(isInTable), values, wrong, source);
     }
 
     @Override
