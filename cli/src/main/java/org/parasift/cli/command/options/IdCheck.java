@@ -17,8 +17,10 @@ import org.parasift.io.internal.input.InputDocuments;
  * @param isCopy selects, by name, the files that only repeat the records of others, and are not compared
  */
 public record IdCheck(boolean inAdvance, Predicate<String> isListed, Predicate<String> isCopy) {
-    /** For a command that selects records by their ids. */
-    public static final IdCheck IN_ADVANCE = new IdCheck(true, _ -> false, _ -> false);
+    /** Creates a check of all files, for a command without lists of ids. */
+    public IdCheck(boolean inAdvance) {
+        this(inAdvance, _ -> false, _ -> false);
+    }
 
     /** Reads all records, unless none can have an id of its own. */
     SharedIds scan(InputDocuments documents) {
