@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
@@ -43,7 +44,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return switch (format) {
             case CSV, TSV -> table(false).rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
-            case TEXT -> aligned(text, unit.rows(text, result), unit);
+            case TEXT -> aligned(text, unit.rows(text, result), unit, hasDecisions(result));
             case LABELS -> result.verdicts().isEmpty() ? "\n" : labels(unit.rows(result));
         };
     }
@@ -95,7 +96,12 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return (reason.isEmpty() ? object : object.put("reason", reason)).put("text", row.text());
     }
 
-    private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit) {
+    /** A model that removes nothing has no decisions to show, unless phrase rules make some. */
+    private boolean hasDecisions(CleanedArticle result) {
+        return reasons || CleaningResult.of(result).scoring().model().isCleaner();
+    }
+
+    private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit, boolean hasDecisions) {
         StringBuilder lines = new StringBuilder(document.id());
         if (document.origin().format() == Format.TEXT) {
             lines.append("  (").append(Layout.of(document.article()).words()).append(')');
@@ -114,8 +120,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
             lines.append(" ".repeat(Math.max(1, 5 - index.length())))
                     .append(index)
                     .append("  ")
-                    .append(coloured ? colour(verdict.decision()) : verdict.decision())
-                    .append(" ".repeat(8 - verdict.decision().toString().length()))
+                    .append(hasDecisions ? padded(verdict.decision()) : "")
                     .append(verdict.label())
                     .append(" ".repeat(width - verdict.label().length() + 2))
                     .append(NumberFormats.probability(verdict.probability()))
@@ -125,6 +130,11 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                     .append('\n');
         }
         return lines.append('\n').toString();
+    }
+
+    private String padded(Decision decision) {
+        String name = decision.toString();
+        return (coloured ? colour(decision) : name) + " ".repeat(8 - name.length());
     }
 
     private static String labels(List<Row> rows) {
