@@ -87,6 +87,14 @@ class SharedIdsTest {
     }
 
     @Test
+    void objectsWithoutIdsAreCountedOnAcrossLinesAndArrays() throws IOException {
+        String text = "{\"text\": \"The talks go on.\"}";
+        Path mixed = write("m.jsonl", "%1$s%1$s\n%1$s\n[%1$s, %1$s]\n%1$s\n".formatted(text));
+        assertThat(values(clean(mixed, "--to=jsonl").out(), "/parasift/id"))
+                .containsExactly("m:1", "m:2", "m:3", "m:4", "m:5", "m:6");
+    }
+
+    @Test
     void articlesOfParagraphRowsAreQualified() throws IOException {
         String rows = "article,paragraph,url,text\na,0,u,Talks\na,1,u,They met.\na,0,v,Truce\na,1,v,It holds.\n";
         Run run = clean(write("rows.csv", rows), "--to=jsonl", "--drop-ids", write("ids", "a"));

@@ -29,7 +29,13 @@ final class ObjectRecords {
     private final Notices notices;
     private final boolean labelled;
     private final Map<Field, String> told = new EnumMap<>(Field.class);
+
+    /** The number of the last element of an array, or of the last text outside one. */
     private long elements;
+
+    /** The number of the last record outside an array. */
+    private long lines;
+
     private boolean blankTexts;
 
     ObjectRecords(
@@ -70,7 +76,7 @@ final class ObjectRecords {
         JsonObject object = new JsonObject(line, text, found.start(), found.end(), keyMember, excerpt, row);
         if (found.text() == null) {
             return labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))
-                    ? new DataRecord(objects.line(), number(row.isPresent()), fields.others(found), "", object)
+                    ? new DataRecord(objects.line(), number(row.isPresent(), false), fields.others(found), "", object)
                     : failed(fields.failure(found), id, object);
         }
 
@@ -84,7 +90,7 @@ final class ObjectRecords {
         }
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         fields.check(found, values, objects.line());
-        return new DataRecord(objects.line(), number(row.isPresent()), values, "", object);
+        return new DataRecord(objects.line(), number(row.isPresent(), true), values, "", object);
     }
 
     /** Returns the key of a record in its wrapper, unless it only numbers the records. */
@@ -109,12 +115,23 @@ final class ObjectRecords {
         Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
         boolean isInTable =
                 source instanceof JsonObject object && object.tableRow().isPresent();
-        return new DataRecord(objects.line(), number(isInTable), values, wrong, source);
+        return new DataRecord(objects.line(), number(isInTable, false), values, wrong, source);
     }
 
-    /** Returns a record's number: its position in an array, or else its line. */
-    private long number(boolean isInTable) {
-        return objects.isInArray() || isInTable ? ++elements : objects.line();
+    /**
+     * Returns a record's number: its position in an array, or else its line. No two texts get the same, even on one line or in a
+     * mix of lines and arrays. A broken line between wrappers does not shift their numbers.
+     */
+    private long number(boolean isInTable, boolean hasText) {
+        if (objects.isInArray() || isInTable) {
+            return ++elements;
+        }
+        lines = Math.max(lines + 1, objects.line());
+        if (hasText) {
+            lines = Math.max(lines, elements + 1);
+            elements = lines;
+        }
+        return lines;
     }
 
     /** Frees the number of the last record, which has turned out to be none. */
