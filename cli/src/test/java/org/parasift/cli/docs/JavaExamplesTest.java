@@ -60,6 +60,9 @@ class JavaExamplesTest {
         List<String> sources = new ArrayList<>();
         String imports = "";
         for (MatchResult block : BLOCK.matcher(Files.readString(page)).results().toList()) {
+            if (block.group(2).stripLeading().startsWith("package ")) {
+                continue; // a whole file, which NewFormatTest compiles
+            }
             imports = block.group(1).isEmpty() ? imports : block.group(1);
             String name = page.getFileName().toString().replaceAll("\\W", "_") + (sources.size() + 1);
             Path source = folder.resolve(name + ".java");

@@ -4,10 +4,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.files.FormatKind;
 
 /** Finds the columns of a model's training run in another file. */
 final class RecordedColumns {
@@ -42,7 +42,7 @@ final class RecordedColumns {
         ColumnSurvey survey = ColumnSurvey.ofAnyColumns(file, ColumnSurvey::isFullSample);
         boolean isTable = survey.isTabSeparated()
                 || Format.of(file.name())
-                        .filter(Set.of(Format.CSV, Format.TSV, Format.XLSX, Format.PARQUET)::contains)
+                        .filter(FormatKind.formats(FormatKind.TABLE)::contains)
                         .isPresent()
                 || !survey.labelCandidates().isEmpty();
         if (!isTable || file.has(Map.of(Field.TEXT, Field.TEXT.usual()))) {

@@ -14,6 +14,7 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.files.FormatKind;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
@@ -32,7 +33,7 @@ import org.parasift.io.internal.table.TableReader;
  */
 public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
     /** The formats that have columns. */
-    public static final Set<Format> FORMATS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
+    public static final Set<Format> FORMATS = FormatKind.formats(FormatKind.TABLE, FormatKind.JSON);
 
     /** The number of records that are searched for a field. */
     private static final int SEARCHED = 1000;

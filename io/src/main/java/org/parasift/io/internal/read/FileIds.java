@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.files.FormatKind;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.Partition;
 
@@ -26,8 +27,7 @@ import org.parasift.io.internal.files.Partition;
  */
 public final class FileIds {
     /** The formats in which every record has a number, even if it is the only one. */
-    private static final Set<Format> NUMBERED =
-            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.LINES, Format.XLSX, Format.PARQUET);
+    private static final Set<Format> NUMBERED = FormatKind.formats(FormatKind.TABLE, FormatKind.JSON, FormatKind.LINES);
 
     private FileIds() {}
 

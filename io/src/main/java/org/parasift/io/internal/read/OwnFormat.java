@@ -10,6 +10,7 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.FormatKind;
 import org.parasift.io.internal.record.JsonExcerpt;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -35,14 +36,13 @@ public final class OwnFormat {
             Format format = FormatDetector.detect(head, name, options);
             raw.reset();
             return Optional.of(
-                    switch (format) {
-                        case CSV, XLSX, PARQUET -> OutputFormat.CSV;
-                        case TSV -> OutputFormat.TSV;
-                        case JSONL ->
+                    switch (FormatKind.of(format)) {
+                        case TABLE -> format == Format.TSV ? OutputFormat.TSV : OutputFormat.CSV;
+                        case JSON ->
                             FormatDetector.start(head).startsWith("[") || isWrapped(raw, name, options)
                                     ? OutputFormat.JSON
                                     : OutputFormat.JSONL;
-                        case TEXT, LINES, HTML, WARC, XML, MHTML, DOCX -> OutputFormat.TEXT;
+                        case LINES, DOCUMENTS -> OutputFormat.TEXT;
                     });
         } catch (IOException | UncheckedIOException | InvalidInputException | MalformedDataException e) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.files.FormatKind;
 import org.parasift.io.internal.record.JsonExcerpt.Layout;
 import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.stream.Decompression;
@@ -39,9 +40,9 @@ public record OutputTarget(OutputFormat format, Choice choice, Scope scope) {
      * file, except that a JSON file other than JSON Lines stays one.
      */
     public OutputTarget inFolder(Origin origin) {
-        OutputFormat own = switch (origin.format()) {
-            case CSV, TSV, XLSX, PARQUET, JSONL -> OutputFormat.JSON;
-            case TEXT, LINES, HTML, WARC, XML, MHTML, DOCX -> OutputFormat.TEXT;
+        OutputFormat own = switch (FormatKind.of(origin.format())) {
+            case TABLE, JSON -> OutputFormat.JSON;
+            case LINES, DOCUMENTS -> OutputFormat.TEXT;
         };
         OutputTarget whole = new OutputTarget(choice == Choice.DEFAULT ? own : format, choice, Scope.ONE_FILE);
         boolean staysWhole = origin.format() == Format.JSONL
