@@ -27,6 +27,7 @@ import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.topic.TopicTerms;
+import org.parasift.classify.internal.parts.words.StrongestTerms;
 import org.parasift.features.internal.sparse.IdfTable;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
@@ -159,6 +160,11 @@ class ChangedModelsTest {
                                         .boxed()
                                         .toList())),
                 new Change("withThreshold", model -> model.withThreshold(model.labels().getFirst(), p)),
+                new Change(
+                        "withStrongestTerms",
+                        m -> ModelImpl.of(m)
+                                .withStrongestTerms(new StrongestTerms(Collections.nCopies(
+                                        m.labels().size(), List.of(new StrongestTerms.Term("word:troops", 1)))))),
                 new Change("keepUnrelated", Model::keepUnrelated),
                 new Change("with", m -> ModelImpl.of(m).with(calibration)),
                 new Change(

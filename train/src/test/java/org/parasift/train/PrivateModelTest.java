@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template;
+import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
@@ -200,8 +201,9 @@ class PrivateModelTest {
         Path file = Files.writeString(folder.resolve("articles.csv"), table);
         Training training = Training.of(file).fromScratch();
 
-        assertThat(ModelImpl.of(training.run().classifier().model()).names().values())
-                .contains("word:voucher")
+        assertThat(training.run().classifier().model().strongestWords("spam"))
+                .map(WordEffect::word)
+                .contains("voucher")
                 .noneMatch(name -> name.contains(SECRET));
     }
 

@@ -175,7 +175,7 @@ public final class WordRanking {
             double sign = why.label().equals(example.label()) ? 1 : -1;
             Map<String, Double> terms = new LinkedHashMap<>();
             for (Reason reason : why.reasons()) {
-                if (reason.feature().startsWith(TextTerms.WORD)) {
+                if (isWord(reason.feature())) {
                     terms.merge(reason.feature(), sign * reason.contribution(), Double::sum);
                 }
             }
@@ -185,6 +185,12 @@ public final class WordRanking {
                     new Explained(List.copyOf(terms.keySet()), Map.of(rows.get(i).labels.getFirst(), contributions)));
         }
         return explained;
+    }
+
+    /** A network also reads punctuation marks as words. */
+    private static boolean isWord(String term) {
+        return term.startsWith(TextTerms.WORD)
+                && term.substring(TextTerms.WORD.length()).codePoints().anyMatch(Character::isLetterOrDigit);
     }
 
     /** Returns a key for counting a term. That of a single word is its feature's, by which a public word is recognized. */

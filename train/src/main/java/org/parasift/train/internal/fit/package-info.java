@@ -6,7 +6,7 @@
  *       drops those that a model may not store.
  *   <li>{@code LinearTrainer} passes it to the Tribuo trainer that a {@link org.parasift.train.fit.TrainerSpec} describes.
  *   <li>{@code LinearExport} converts the weights to a {@link org.parasift.classify.Model} and checks its probabilities.
- *   <li>{@link StrongestFeatures} recovers the names of the highest-weighted features.
+ *   <li>{@link WordRanking} stores in it which words speak most for each label.
  * </ol>
  *
  * <p>{@link SvmFolds} replaces the second step for an SVM, whose folds are fitted together with the final model.

@@ -23,6 +23,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -214,7 +215,7 @@ class ArticleTuningRouteTest {
                         .recall())
                 .isEqualTo(0.5);
         assertThat(model.manifest().get("provenance.trainer")).startsWith("org.tribuo.");
-        assertThat(ModelImpl.of(model).names().values()).contains("word:mug");
+        assertThat(model.strongestWords("spam")).map(WordEffect::word).contains("mug");
 
         byte[] first = Files.readAllBytes(folder.resolve("m.psm"));
         run(base(), corpus(labelled(POLITICS, 0, 8, true)));
@@ -230,7 +231,8 @@ class ArticleTuningRouteTest {
                         .fit(corpus(labelled(POLITICS, 0, 9, true)))
                         .policy())
                 .isEqualTo(strict.policy());
-        assertThat(ModelImpl.of(model).names().values()).anyMatch(name -> name.startsWith("shape:"));
+        assertThat(ModelImpl.of(model).pipeline().extractor().denseKeys())
+                .anyMatch(ModelImpl.of(model).fineTuning().orElseThrow().weights()::has);
         assertThat(decisions(model, POLITICS))
                 .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
     }

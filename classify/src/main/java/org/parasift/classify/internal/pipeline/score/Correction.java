@@ -1,9 +1,12 @@
 package org.parasift.classify.internal.pipeline.score;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.tree.TreeNodes;
 import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.features.internal.recipe.TextTerms;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.KeyNames;
 
@@ -47,10 +50,22 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
         KeyNames names = new KeyNames();
         paragraph.extractor.extract(paragraph.page, paragraph.index, names);
         reasons.add(new Reason("fine-tuning", 1, baseChange(paragraph.untuned)));
+        Map<String, Integer> ofWord = new HashMap<>();
+        for (int i = 0; i < reasons.size(); i++) {
+            if (reasons.get(i).feature().startsWith(TextTerms.WORD)) {
+                ofWord.put(reasons.get(i).feature(), i);
+            }
+        }
         for (int i = 0; i < features.size(); i++) {
             double contribution = contribution(features, i);
-            if (contribution != 0) {
-                reasons.add(new Reason(names.name(features.key(i)), features.value(i), contribution));
+            String name = names.name(features.key(i));
+            Integer place = ofWord.get(name);
+            if (place != null) {
+                // A word has one term. All terms are in fixed point, so their sum stays exact.
+                Reason untuned = reasons.get(place);
+                reasons.set(place, new Reason(name, untuned.value(), untuned.contribution() + contribution));
+            } else if (contribution != 0) {
+                reasons.add(new Reason(name, features.value(i), contribution));
             }
         }
     }
