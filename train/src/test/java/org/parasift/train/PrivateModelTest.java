@@ -120,7 +120,7 @@ class PrivateModelTest {
         }
 
         assertThat(saved(Training.of(Files.writeString(input.resolve("articles.csv"), table))))
-                .contains("fine-tuning (tribuo", "word:a voucher");
+                .contains("fine-tuning (tribuo", "word:subscribe");
         assertPrivate();
     }
 

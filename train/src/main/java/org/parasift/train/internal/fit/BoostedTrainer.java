@@ -188,7 +188,7 @@ final class BoostedTrainer {
     private Recipe withTerms(List<Integer> features) {
         List<Long> used =
                 features.stream().map(feature -> keys.get(feature - dense)).toList();
-        Map<Long, String> names = StrongestFeatures.names(recipe, Set.copyOf(used), examples);
+        Map<Long, String> names = KeyNaming.names(recipe, Set.copyOf(used), examples);
 
         List<FeatureFamily> families = new ArrayList<>(recipe.families());
         if (!used.isEmpty()) {

@@ -1,26 +1,17 @@
 package org.parasift.train.internal.fit;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
-import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -156,33 +147,6 @@ public final class ExtractedRows {
      */
     public Map<String, String> provenance(TrainerSpec trainer) {
         return Collections.unmodifiableMap(provenance.getOrDefault(trainer, Map.of()));
-    }
-
-    /**
-     * Returns, by key, the names of the {@linkplain StrongestFeatures highest-weighted features} of a model of these
-     * rows.
-     */
-    public Map<Long, String> names(Model model) {
-        Optional<LinearWeights> weights = ModelImpl.of(model).engine().featureWeights();
-        if (weights.isEmpty()) {
-            return Map.of();
-        }
-        long storedBits = KeyTable.high(weights.get().quantization().keyBits());
-        Set<Long> strongest = StrongestFeatures.keys(model);
-        int[] columns = IntStream.range(0, counts.columns())
-                .filter(c -> strongest.contains(counts.keys()[c] & storedBits))
-                .toArray();
-        int[] shortest = counts.shortestRows();
-        Map<Long, String> names = StrongestFeatures.names(
-                recipe,
-                Arrays.stream(columns).mapToObj(c -> counts.keys()[c]).collect(Collectors.toSet()),
-                Arrays.stream(columns)
-                        .map(c -> shortest[c])
-                        .sorted()
-                        .distinct()
-                        .mapToObj(examples::get)
-                        .toList());
-        return WeightChanges.only(weights.get(), new TreeMap<>(names));
     }
 
     private static List<String> labels(List<Example> examples) {

@@ -162,24 +162,6 @@ public record FeatureMatrix(
         return histogram(column, columns());
     }
 
-    /** Returns, for each column, the row with the fewest entries that has it, or -1. */
-    public int[] shortestRows() {
-        int[] shortest = new int[columns()];
-        Arrays.fill(shortest, -1);
-        int[] length = new int[columns()];
-        Arrays.fill(length, Integer.MAX_VALUE);
-        for (int r = 0; r < size(); r++) {
-            int own = start[r + 1] - start[r];
-            for (int i = start[r]; i < start[r + 1]; i++) {
-                if (own < length[column[i]]) {
-                    length[column[i]] = own;
-                    shortest[column[i]] = r;
-                }
-            }
-        }
-        return shortest;
-    }
-
     /** Counts the rows of each label. */
     public int[] support() {
         return histogram(label, labels.size());

@@ -72,7 +72,7 @@ class CommonFeaturesTest {
     private static List<String> stored(List<Example> rows) {
         long[] keys = MatrixExtractor.storableCounts(rows, List.of("x"), RECIPE).keys();
         Map<Long, String> names =
-                StrongestFeatures.names(RECIPE, Arrays.stream(keys).boxed().collect(Collectors.toSet()), rows);
+                KeyNaming.names(RECIPE, Arrays.stream(keys).boxed().collect(Collectors.toSet()), rows);
         return List.copyOf(names.values());
     }
 }

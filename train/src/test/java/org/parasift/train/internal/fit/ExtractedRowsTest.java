@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
@@ -51,14 +50,6 @@ class ExtractedRowsTest {
                 .map(word -> words.get(Integer.parseInt(word.substring(1)) % words.size()))
                 .collect(Collectors.joining(" "));
         return Example.ofText(row.article().id(), text, row.label(), "");
-    }
-
-    @Test
-    void namesAreThoseThatAllRowsGive() {
-        List<Example> all = FitterTest.rows(200, 3);
-        ExtractedRows rows = new ExtractedRows(all, Recipe.texts());
-        Model model = rows.fit(TrainerSpec.USUAL, 1);
-        assertThat(rows.names(model)).hasSizeGreaterThan(100).isEqualTo(StrongestFeaturesTest.names(model, all));
     }
 
     private static byte[] bytes(Model model) throws IOException {

@@ -232,7 +232,7 @@ class ArticleTuningRouteTest {
                         .policy())
                 .isEqualTo(strict.policy());
         assertThat(ModelImpl.of(model).pipeline().extractor().denseKeys())
-                .anyMatch(ModelImpl.of(model).fineTuning().orElseThrow().weights()::has);
+                .anyMatch(ModelImpl.of(model).engine().featureWeights().orElseThrow()::has);
         assertThat(decisions(model, POLITICS))
                 .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
     }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -22,11 +24,11 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TrainerSpec;
 
-class StrongestFeaturesTest {
+class KeyNamingTest {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     @Test
-    void theStrongestFeaturesGetTheirNames() {
+    void theFeaturesOfAModelGetTheirNames() {
         List<Example> rows = FitterTest.rows(60, 2);
         Model model = Fitter.fit(rows, Recipe.texts(), TrainerSpec.USUAL, 1);
         assertThat(names(model, rows).values()).hasSizeGreaterThan(100).allMatch(name -> name.startsWith("word:w"));
@@ -47,11 +49,10 @@ class StrongestFeaturesTest {
                 .hasMessageContaining("'word:" + pair + "'");
     }
 
-    /** Names the strongest features by reading all rows. */
-    static Map<Long, String> names(Model model, List<Example> rows) {
-        Set<Long> strongest = StrongestFeatures.keys(model);
-
-        return StrongestFeatures.names(ModelImpl.of(model).recipe(), strongest, rows);
+    private static Map<Long, String> names(Model model, List<Example> rows) {
+        ModelImpl own = ModelImpl.of(model);
+        Set<Long> keys = IntStream.range(0, own.size()).mapToObj(own::key).collect(Collectors.toSet());
+        return KeyNaming.names(own.recipe(), keys, rows);
     }
 
     private static Example row(String text) {

@@ -1,18 +1,11 @@
 package org.parasift.train.internal.fit;
 
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -22,14 +15,11 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 
 /**
- * Recovers the names of a model's highest-weighted features, for which the model has only keys. It extracts the names
- * of all features of the given rows, which also detects key collisions.
+ * Recovers the names of features, for which training has only keys. It extracts the names of
+ * all features of the given rows, which also detects key collisions.
  */
-public final class StrongestFeatures {
-    /** The number of named features per label. */
-    private static final int STRONGEST = 100;
-
-    private StrongestFeatures() {}
+final class KeyNaming {
+    private KeyNaming() {}
 
     /**
      * Finds the names of features in the rows.
@@ -83,37 +73,6 @@ public final class StrongestFeatures {
             }
         }
         throw new IllegalStateException("key " + Long.toHexString(key) + " had another name than " + other);
-    }
-
-    /** Returns the keys of the highest-weighted features of each label, as the model stores them. */
-    static Set<Long> keys(Model fitted) {
-        ModelImpl model = ModelImpl.of(fitted);
-
-        return IntStream.range(0, model.labels().size())
-                .parallel()
-                .boxed()
-                .flatMap(label -> strongest(model, label).stream())
-                .map(model::key)
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the rows of the model that have the highest weights for a label. */
-    private static Collection<Integer> strongest(ModelImpl model, int label) {
-        // A min-heap by weight; in a tie, the later row is evicted first.
-        PriorityQueue<Integer> strongest =
-                new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
-                        .thenComparing(Comparator.reverseOrder()));
-        double least = Double.NEGATIVE_INFINITY;
-        for (int row = 0; row < model.size(); row++) {
-            if (strongest.size() < STRONGEST || model.weight(row, label) > least) {
-                strongest.add(row);
-                if (strongest.size() > STRONGEST) {
-                    strongest.remove();
-                }
-                least = model.weight(strongest.element(), label);
-            }
-        }
-        return strongest;
     }
 
     /** A hash that is independent of the one that makes keys. */
