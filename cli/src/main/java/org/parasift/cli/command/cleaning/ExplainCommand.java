@@ -19,6 +19,7 @@ import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.TemplateCoverage;
@@ -123,6 +124,7 @@ public final class ExplainCommand extends BaseCommand {
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         Function<InputDocument.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
         input.selectColumns(spec, console);
+        input.qualifyIds(new IdCheck(!ids.isEmpty()), console);
         TemplateCoverage coverage = model.templateCoverage();
         output.write(console, out -> {
             if (ids.isEmpty()) {
@@ -219,10 +221,12 @@ public final class ExplainCommand extends BaseCommand {
                 InputDocument document = documents.next();
                 String id = ParagraphExplanations.oneLine(document.id());
                 example = example.isEmpty() ? id : example;
-                if (!wanted.contains(id)) {
+                String own = ParagraphExplanations.oneLine(document.ownId());
+                if (!wanted.contains(id) && !wanted.contains(own)) {
                     continue;
                 }
                 missing.remove(id);
+                missing.remove(own);
                 if (document instanceof InputDocument.Text text) {
                     splitRows.add(text);
                     coverage.add(text.templateSiteSupplier());
