@@ -180,8 +180,9 @@ public final class ModelOption {
         return this;
     }
 
+    /** Returns whether {@code --threshold} or {@code --topic-threshold} is given. */
     public boolean hasThresholds() {
-        return !thresholds.isEmpty();
+        return !thresholds.isEmpty() || topicThreshold != null;
     }
 
     public boolean hasDropLabels() {
@@ -190,11 +191,6 @@ public final class ModelOption {
 
     public boolean hasDropThreshold() {
         return dropThreshold != null;
-    }
-
-    /** Returns the options for a model that is to be trained with these labels, or throws {@link IllegalArgumentException}. */
-    public LabelOptions labelOptions(List<String> labels, boolean allowsThresholds) {
-        return new LabelOptions(allowsThresholds && !mostProbable, DropLabels.resolve(dropLabels, labels));
     }
 
     /** Returns the options for a model that is to be trained on this data, or throws {@link IllegalArgumentException}. */
@@ -462,12 +458,23 @@ public final class ModelOption {
 
     /** Writes a model to a file or, as -, to standard output. */
     public static void write(Console console, Model model, Path file) throws IOException {
+        write(console, file, out -> ModelFile.write(model, out));
+    }
+
+    /** Does the same for a multi-label model. */
+    public static void write(Console console, MultiLabelModel model, Path file) throws IOException {
+        write(console, file, model::write);
+    }
+
+    private static void write(Console console, Path file, AtomicFile.Content model) throws IOException {
         if (OptionValues.isDash(file)) {
-            console.out().write(bytes(model));
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            model.writeTo(bytes);
+            console.out().write(bytes.toByteArray());
             console.out().flush();
         } else {
             console.readers().createFolderAndRestrict(file);
-            AtomicFile.writeToDisk(file, out -> ModelFile.write(model, out));
+            AtomicFile.writeToDisk(file, model);
         }
     }
 

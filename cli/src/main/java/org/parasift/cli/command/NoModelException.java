@@ -8,7 +8,7 @@ public final class NoModelException extends RuntimeException {
         super(message);
     }
 
-    NoModelException(String message, Throwable cause) {
+    public NoModelException(String message, Throwable cause) {
         super(message, cause);
     }
 }

@@ -68,7 +68,7 @@ final class ShortHelp {
             select("agree", 2, "--output"),
             select("evaluate", 2, "--model", "--any-topic", "--report", "--json", "--text-column", "--label-column"),
             select("compare", 2, "--any-topic", "--json", "--by"),
-            select("tune", 3, "--min-kept", "--min-precision", "--cost", "--output", "--model", "--any-topic"),
+            select("tune", 3, "--min-precision", "--min-recall", "--min-kept", "--cost", "--threshold", "--output", "--model", "--any-topic"),
             select("inspect", 3, "--features", "--json"),
             select("help", 2),
             select("completion", 2),

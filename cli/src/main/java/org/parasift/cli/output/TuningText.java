@@ -87,6 +87,17 @@ public final class TuningText {
                         : "");
     }
 
+    /** Rewords a report for a model that has a label {@code spam}, but is not for cleaning. */
+    public static String ofClassifier(String report) {
+        return report.replaceAll("(?m)^(review threshold|rows to review) .*\n", "")
+                .replace("drop threshold  ", "threshold       ")
+                .replace("drop threshold", "threshold")
+                .replace("rows dropped  ", "predicted spam")
+                .replace(" with dropped rows", "")
+                .replace("on-topic recall", "non-spam recall")
+                .replace("on-topic row", "non-spam row");
+    }
+
     /** Formats a target as it is written on the command line. */
     public static String option(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {

@@ -3,31 +3,35 @@ package org.parasift.cli.command.evaluation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.cli.command.LabelValue;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.TopicText;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
@@ -36,6 +40,8 @@ import org.parasift.train.internal.eval.MultiLabelComparison;
 import org.parasift.train.internal.eval.PairedComparison;
 import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.eval.ScoresJson;
+import org.parasift.train.internal.threshold.TestRows;
+import org.parasift.train.internal.threshold.TopicTrial;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 import picocli.CommandLine.Command;
@@ -49,7 +55,8 @@ import picocli.CommandLine.Parameters;
         header = "Tests which of two models is better.",
         description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
                 + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
-                + " the data has a site column, and articles otherwise.",
+                + " the data has a site column, and articles or texts otherwise. For whole articles labelled on-topic and"
+                + " off-topic, it compares the topic filters.",
         footer = """
 
                 Examples:
@@ -64,8 +71,8 @@ public final class CompareCommand extends BaseCommand {
     @Parameters(index = "1", paramLabel = "B.psm", description = "The second model.")
     private @Nullable Path b;
 
-    @Parameters(index = "2", paramLabel = "DATA", description = DataOptions.DATA)
-    private @Nullable Path data;
+    @Parameters(index = "2..*", arity = "1..*", paramLabel = "DATA", description = DataOptions.DATA)
+    private List<Path> data = new ArrayList<>();
 
     @Option(
             names = "--any-topic",
@@ -80,11 +87,14 @@ public final class CompareCommand extends BaseCommand {
     private List<Path> encoders = List.of();
 
     @Option(
-            names = "--label-separator",
-            paramLabel = "TEXT",
-            converter = OptionValues.Separator.class,
-            description = "Separates the labels in a cell, for multi-label models (default: ;).")
-    private String separator = MultiLabelCorpus.SEPARATOR;
+            names = "--threshold",
+            paramLabel = "LABEL=P",
+            converter = LabelValue.Threshold.class,
+            description = "Make both models predict LABEL if its probability is at least P. Repeatable.")
+    private List<LabelValue> thresholds = new ArrayList<>();
+
+    @Mixin
+    private final SeparatorOption separator = new SeparatorOption();
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
@@ -100,8 +110,8 @@ public final class CompareCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        ModelOption nameA = new ModelOption(a).withoutOpeningEncoder();
-        ModelOption nameB = new ModelOption(b).withoutOpeningEncoder();
+        ModelOption nameA = option(a);
+        ModelOption nameB = option(b);
         Optional<MultiLabelClassifier> first = nameA.readMultiLabel(console);
         Optional<MultiLabelClassifier> second = nameB.readMultiLabel(console);
         if (first.isPresent() && second.isPresent()) {
@@ -118,12 +128,16 @@ public final class CompareCommand extends BaseCommand {
         }
     }
 
+    private ModelOption option(@Nullable Path file) {
+        return new ModelOption(file).withoutOpeningEncoder().forLabelledData().withThresholdValues(thresholds);
+    }
+
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
         columns.addFeatures(second.model().featureColumns());
- MultiLabelCorpus all = columns.readMultiLabel(
+        MultiLabelCorpus all = columns.readMultiLabel(
                 console,
-                Objects.requireNonNull(data),
-                separator,
+                data,
+                separator.value(),
                 Optional.of(first.model().manifest()));
         Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.model().manifest(), all.texts()));
         leaked.addAll(TrainedOn.texts(second.model().manifest(), all.texts()));
@@ -149,12 +163,16 @@ public final class CompareCommand extends BaseCommand {
         Model modelA = read(nameA);
         Model modelB = read(nameB);
         columns.addFeatures(modelA.featureColumns());
- columns.addFeatures(modelB.featureColumns());
- Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
+        columns.addFeatures(modelB.featureColumns());
+        Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
         Corpus given = columns.readForModel(console, data, withColumns.manifest());
+        if (TopicTrial.appliesTo(modelA, given) && TopicTrial.appliesTo(modelB, given)) {
+            compareTopics(nameA.withThresholds(modelA), nameB.withThresholds(modelB), given);
+            return;
+        }
         Optional<CleaningLabels> pair = cleaningLabels(given, modelA, modelB);
-        Model first = pair.map(names -> withLabels(modelA, names)).orElse(modelA);
-        Model second = pair.map(names -> withLabels(modelB, names)).orElse(modelB);
+        Model first = nameA.withThresholds(pair.map(names -> withLabels(modelA, names)).orElse(modelA));
+        Model second = nameB.withThresholds(pair.map(names -> withLabels(modelB, names)).orElse(modelB));
         TreeSet<String> all = new TreeSet<>(first.labels());
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);
@@ -174,10 +192,10 @@ public final class CompareCommand extends BaseCommand {
         boolean known =
                 fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
         CleaningLabels names = pair.orElse(CleaningLabels.STANDARD);
-        List<Prediction> ofA = Predictions.decisions(one, labels, fair).stream()
+        List<Prediction> ofA = predict(one, labels, fair, pair.isPresent()).stream()
                 .map(names::standard)
                 .toList();
-        List<Prediction> ofB = Predictions.decisions(two, labels, fair).stream()
+        List<Prediction> ofB = predict(two, labels, fair, pair.isPresent()).stream()
                 .map(names::standard)
                 .toList();
         List<String> scored = pair.isPresent() ? RemovalPredictions.LABELS : labels;
@@ -192,6 +210,36 @@ public final class CompareCommand extends BaseCommand {
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, names.inReport(text(corpus, comparison, story, leftOut)) + sentence + "\n", () -> figures);
+    }
+
+    /** A cleaner, and a model that is compared with a news model, is scored by what it removes. */
+    private static List<Prediction> predict(
+            ParagraphClassifier classifier, List<String> labels, List<Example> rows, boolean comparesRemovals) {
+        return comparesRemovals || ModelImpl.of(classifier.model()).isCleaner()
+                ? Predictions.decisions(classifier, labels, rows)
+                : Prediction.of(classifier, labels, rows);
+    }
+
+    private void compareTopics(Model first, Model second, Corpus given) throws IOException {
+        TestRows articles = TopicTrial.articles(given, List.of(first, second));
+        TopicTrial one = new TopicTrial(first, ArticleCleaner.of(ParagraphClassifier.of(first)), articles);
+        TopicTrial two = new TopicTrial(second, ArticleCleaner.of(ParagraphClassifier.of(second)), articles);
+        SortedMap<Double, ConfusionCounts> ofA = one.byThreshold(List.of());
+        SortedMap<Double, ConfusionCounts> ofB = two.byThreshold(List.of());
+        PairedComparison comparison = PairedComparison.of(
+                TopicTrial.LABELS, one.predictions(), two.predictions(), unit.of(articles.corpus()), seed);
+        ObjectNode figures = comparison.toJson();
+        figures.putObject("topic")
+                .<ObjectNode>set("a", TopicJson.of(one.relevant(), ofA))
+                .set("b", TopicJson.of(two.relevant(), ofB));
+        String unfair = seen(first.manifest(), "A", given, figures) + seen(second.manifest(), "B", given, figures);
+        ScoresJson.addLeaked(figures, articles.excluded());
+        String text = "A         " + a + "\nB         " + b + "\n"
+                + TopicText.data(one.relevant(), "a model")
+                + TopicText.comparison(one.relevant(), two.relevant(), ofA, ofB)
+                + ComparisonText.figures(comparison, Optional.empty(), "A", "B")
+                + conclude(comparison, unfair, articles.isKnown(), figures);
+        json.write(console, text + "\n", () -> figures);
     }
 
     /** If a news model is compared, finds which of the data's two labels is spam: by their names, or as either model says. */

@@ -1,16 +1,17 @@
 package org.parasift.cli.command.evaluation;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
@@ -19,20 +20,23 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.PredictionsOption;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.cli.output.TopicText;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
@@ -42,21 +46,26 @@ import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.Report;
 import org.parasift.train.internal.text.TextTable;
+import org.parasift.train.internal.threshold.TestRows;
+import org.parasift.train.internal.threshold.ThresholdTrial;
+import org.parasift.train.internal.threshold.TopicTrial;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Scores a model on labelled data. */
 @Command(
         name = "evaluate",
         header = "Scores a model on labelled data.",
-        description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines, and the"
-                + " fraction of each label's characters that 'clean' removes, and lists the worst mistakes. Articles and texts that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
-                + " the scores of each label. A terminal shows a summary; redirect the output for all scores.",
+        description = "Reports precision, recall, F1 and calibration for each label, compares them with baselines, and"
+                + " lists the worst mistakes. Articles and texts that the model was trained on are excluded. For a"
+                + " cleaner, it also scores what 'clean' removes. For whole articles labelled on-topic and off-topic,"
+                + " it counts the relevant ones lost and the others kept, at several topic thresholds. A terminal shows"
+                + " a summary; redirect the output for all scores.",
         footer = """
 
                 Examples:
+                  parasift evaluate test.csv -m my.psm --predictions errors.csv
                   parasift evaluate articles.csv --report report.html
                   parasift evaluate articles.csv -m articles.psm --json scores.json""")
 public final class EvaluateCommand extends BaseCommand {
@@ -65,8 +74,8 @@ public final class EvaluateCommand extends BaseCommand {
     /** The number of labels of a multi-label model that fit on a screen. */
     private static final int BRIEF_LABELS = 4;
 
-    @Parameters(paramLabel = "DATA", description = DataOptions.DATA)
-    private @Nullable Path data;
+    @Parameters(paramLabel = "DATA", arity = "1..*", description = DataOptions.DATA)
+    private List<Path> data = new ArrayList<>();
 
     @Mixin
     private final ModelOption model = new ModelOption().forLabelledData();
@@ -83,12 +92,11 @@ public final class EvaluateCommand extends BaseCommand {
     @Mixin
     private final DataOptions columns = new DataOptions();
 
-    @Option(
-            names = "--label-separator",
-            paramLabel = "TEXT",
-            converter = OptionValues.Separator.class,
-            description = "Separates the labels in a cell, for a multi-label model (default: ;).")
-    private @Nullable String separator;
+    @Mixin
+    private final PredictionsOption rows = new PredictionsOption();
+
+    @Mixin
+    private final SeparatorOption separator = new SeparatorOption();
 
     @Override
     protected void run() throws IOException {
@@ -98,28 +106,39 @@ public final class EvaluateCommand extends BaseCommand {
             evaluate(multiLabel.get());
             return;
         }
-        check(separator == null, "--label-separator requires a model from train --multi-label");
-        Model read = model.readForDecisions(console);
+        refuse("--label-separator", "requires a model from train --multi-label");
+        Model read = model.read(console);
         Corpus all = columns.readForModel(console, data, read.manifest());
-        ParagraphClassifier classifier = ParagraphClassifier.of(model.forLabels(read, all, console));
+        model.templateCoverage().check(all, console);
+        if (!model.hasDropLabels() && TopicTrial.appliesTo(read, all)) {
+            evaluateTopic(model.withThresholds(read), all);
+        } else {
+            evaluate(ParagraphClassifier.of(model.forLabels(read, all, console)), all);
+        }
+    }
+
+    private void evaluate(ParagraphClassifier classifier, Corpus all) throws IOException {
         List<String> labels = classifier.model().labels();
         Corpus corpus = UnknownLabels.skip(
                 all.spelledLike(labels), classifier.model(), columns.lenient() && !columns.strict(), console);
-        model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, ModelImpl.of(classifier.model()).recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation evaluation = Evaluation.of(classifier, corpus, intervals);
         // Counting characters classifies every row again, and the summary does not show them.
-        Optional<RemovedCharacters> removed = isBrief() && !json.isWanted()
+        boolean isCleaner = ModelImpl.of(classifier.model()).isCleaner();
+        Optional<RemovedCharacters> removed = (isBrief() || !isCleaner) && !json.isWanted()
                 ? Optional.empty()
                 : evaluation.decided().map(any -> removedCharacters(classifier, evaluation));
         String mistakes = WorstMistakes.of(corpus, labels, evaluation.predictions(), isBrief());
+        Evaluation shown = isCleaner ? evaluation : withoutDecisions(evaluation);
         String text = heading(classifier.model(), corpus, evaluation)
                 + (isBrief()
-                        ? ScoreTable.brief(evaluation) + mistakes + MORE
-                        : ScoreTable.of(evaluation)
+                        ? ScoreTable.brief(shown) + mistakes + MORE
+                        : ScoreTable.of(shown)
                                 + averagePrecisions(labels, evaluation.predictions())
-                                + removed.map(counts -> "\n" + counts.text()).orElse("")
+                                + removed.filter(_ -> isCleaner)
+                                        .map(counts -> "\n" + counts.text())
+                                        .orElse("")
                                 + mistakes);
         if (report.instead()) {
             console.say(text.stripTrailing());
@@ -131,8 +150,45 @@ public final class EvaluateCommand extends BaseCommand {
             });
         }
         if (report.isWanted()) {
-            report.write(console, page(classifier.model(), corpus, evaluation).html());
+            report.write(console, page(classifier.model(), corpus, shown).html());
         }
+        rows.write(console, () -> HeldOutPredictions.of(evaluation, corpus));
+    }
+
+    private static Evaluation withoutDecisions(Evaluation all) {
+        return new Evaluation(
+                all.scores(),
+                all.articles(),
+                all.paragraphs(),
+                all.predictions(),
+                all.leaked(),
+                all.baselines(),
+                Optional.empty());
+    }
+
+    private void evaluateTopic(Model scored, Corpus all) throws IOException {
+        check(!report.isWanted(), "--report does not support labels on whole articles; use --json or --predictions");
+        TestRows articles = TopicTrial.articles(all, List.of(scored));
+        TopicTrial topic =
+                new TopicTrial(scored, wholeLines.applyTo(ArticleCleaner.of(ParagraphClassifier.of(scored))), articles);
+        ThresholdTrial relevant = topic.relevant();
+        SortedMap<Double, ConfusionCounts> counts = topic.byThreshold(List.of());
+        List<Prediction> predictions = topic.predictions();
+        Map<Double, String> notes = new HashMap<>();
+        relevant.ownThreshold().ifPresent(threshold -> notes.put(threshold, "in use"));
+        String text = TopicText.data(relevant, "the model")
+                + TopicText.current(relevant)
+                + TopicText.table(counts, notes)
+                + WorstMistakes.of(articles.corpus(), TopicTrial.LABELS, predictions, isBrief());
+        json.write(console, text, () -> {
+            ObjectNode figures = JsonNodeFactory.instance.objectNode();
+            figures.set("topic", TopicJson.of(relevant, counts));
+            return ScoresJson.addLeaked(figures.put("onTrainingData", articles.isKnown()), articles.excluded());
+        });
+        rows.write(
+                console,
+                () -> HeldOutPredictions.of(
+                        Evaluation.of(TopicTrial.LABELS, articles.corpus(), predictions), articles.corpus()));
     }
 
     /** On a terminal, the details would scroll the main scores off the screen. */
@@ -141,8 +197,9 @@ public final class EvaluateCommand extends BaseCommand {
     }
 
     private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation evaluation) {
+        Model scored = classifier.model();
         return RemovedCharacters.of(
-                wholeLines.applyTo(ArticleCleaner.of(classifier)),
+                wholeLines.applyTo(ArticleCleaner.of(ParagraphClassifier.of(scored.withDropLabels(scored.dropLabels())))),
                 evaluation.predictions().stream().map(Prediction::example).toList());
     }
 
@@ -150,14 +207,15 @@ public final class EvaluateCommand extends BaseCommand {
         check(!report.isWanted(), "--report does not support multi-label models; use --json");
         MultiLabelCorpus all = columns.readMultiLabel(
                         console,
-                        Objects.requireNonNull(data),
-                        Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR),
+                        data,
+                        separator.value(),
                         Optional.of(classifier.model().manifest()))
                 .spelledLike(classifier.labels());
         List<String> leaked = TrainedOn.texts(classifier.model().manifest(), all.texts());
         MultiLabelCorpus unseen = all.without(Set.copyOf(leaked));
         MultiLabelCorpus corpus = unseen.size() == 0 ? all : unseen;
-        if (!TrainedOn.files(classifier.model().manifest(), all.texts()).isEmpty()) {
+        if (corpus.size() == all.size()
+                && !TrainedOn.files(classifier.model().manifest(), all.texts()).isEmpty()) {
             console.complain(corpus.texts().name()
                     + ": the model was trained on this file, so the scores are optimistically biased");
         }
@@ -185,6 +243,7 @@ public final class EvaluateCommand extends BaseCommand {
                 + WorstMistakes.of(corpus, predictions, isBrief())
                 + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
         json.write(console, text, () -> ScoresJson.addLeaked(ScoresJson.of(scores), leaked));
+        rows.write(console, () -> HeldOutPredictions.of(classifier, corpus));
     }
 
     private Report page(Model scored, Corpus corpus, Evaluation evaluation) {

@@ -1,41 +1,41 @@
 package org.parasift.cli.command.evaluation;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.evaluation.TuningGoal.OfLabel;
+import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
-import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.encoder.EncoderMessages;
-import org.parasift.cli.output.TuningText;
+import org.parasift.cli.output.ShellWords;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.eval.Evaluation;
-import org.parasift.train.eval.Intervals;
-import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.data.CorpusChecks;
-import org.parasift.train.internal.data.SamplingUnits;
-import org.parasift.train.internal.data.TrainedOn;
-import org.parasift.train.internal.eval.Predictions;
-import org.parasift.train.internal.eval.ScoresJson;
-import org.parasift.train.internal.eval.Tuning;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.tuning.CleaningLabels;
+import org.parasift.train.internal.threshold.LabelTrials;
+import org.parasift.train.internal.threshold.ThresholdTrial;
+import org.parasift.train.internal.threshold.TopicTrial;
+import org.parasift.train.internal.tuning.LabelSpelling;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,37 +45,40 @@ import picocli.CommandLine.Parameters;
 /** Selects a model's thresholds. */
 @Command(
         name = "tune",
-        header = "Selects the drop and review thresholds for a target.",
-        description = "Finds the lowest drop threshold at which the mean recall or precision per article meets a target"
-                + " with 95%% confidence, using labelled data that"
-                + " the model was not trained on, and prints recall and precision before and after. If the data does"
-                + " not support the target, it reports the best target that it does support; -o then writes nothing"
-                + " and exits with 1.",
+        header = "Selects a threshold that reaches a precision or recall.",
+        description = "Finds the threshold at which a label meets a target with 95%% confidence, using labelled data that"
+                + " the model was not trained on, and prints precision and recall before and after. A target without a"
+                + " label selects the drop threshold of a cleaner, and labels on whole articles select the topic"
+                + " threshold. If the data does not support the target, it reports the best target that it does"
+                + " support; -o then writes nothing and exits with 1.",
         footer = """
 
                 With 100 articles, expect up to --min-kept 0.9 to 0.95 or --min-precision 0.8; --min-kept 0.99 takes about \
                 500. If the data has a site column, sites count instead of articles unless you pass --by article.
 
                 Examples:
+                  parasift tune test.csv -m my.psm --min-recall sport=0.9 -o tuned.psm
+                  parasift tune -m my.psm --threshold sport=0.8 -o tuned.psm
                   parasift tune fresh.csv -m articles.psm --min-kept 0.9 -o careful.psm
+                  parasift tune relevance.csv --min-recall on-topic=0.95 -o careful.psm
                   parasift tune fresh.csv --min-precision 0.8
                   parasift tune fresh.csv --cost fp=20,fn=1 -o cheap.psm
                   parasift tune - --min-kept 0.95 --by article --json - < fresh.csv""")
 public final class TuneCommand extends BaseCommand {
-    @Parameters(paramLabel = "DATA", description = DataOptions.DATA)
-    private @Nullable Path data;
+    @Parameters(paramLabel = "DATA", arity = "0..*", description = DataOptions.DATA)
+    private List<Path> data = new ArrayList<>();
 
     @Mixin
-    private final ModelOption model = new ModelOption().forLabelledData();
+    private final ModelOption model = new ModelOption();
 
-    @ArgGroup(multiplicity = "1")
-    private Goal goal = new Goal();
+    @ArgGroup
+    private @Nullable TuningGoal goal;
 
     @Option(
             names = "--review",
             paramLabel = "P",
             converter = OptionValues.Probability.class,
-            description = "Review threshold: the spam probability from which paragraphs are marked REVIEW (default:"
+            description = "For cleaning: the probability from which paragraphs are marked for review (default:"
                     + " the model's, or 0.5 if it has none).")
     private @Nullable Double review;
 
@@ -94,6 +97,9 @@ public final class TuneCommand extends BaseCommand {
     private boolean anyway;
 
     @Mixin
+    private final SeparatorOption separator = new SeparatorOption();
+
+    @Mixin
     private final UnitOption unit = new UnitOption();
 
     @Mixin
@@ -102,171 +108,158 @@ public final class TuneCommand extends BaseCommand {
     @Mixin
     private final DataOptions columns = new DataOptions();
 
-    /** The target; exactly one is required. */
-    static final class Goal {
-        @Option(
-                names = "--min-kept",
-                paramLabel = "FRACTION",
-                converter = OptionValues.Share.class,
-                description = "Minimum on-topic recall: the fraction of on-topic paragraphs to keep.")
-        private @Nullable Double minKept;
-
-        @Option(
-                names = "--min-precision",
-                paramLabel = "FRACTION",
-                converter = OptionValues.Share.class,
-                description = "Minimum precision: the fraction of dropped paragraphs that are spam.")
-        private @Nullable Double minPrecision;
-
-        @Option(
-                names = "--cost",
-                paramLabel = "fp=A,fn=B",
-                converter = OptionValues.Cost.class,
-                description = "Minimize cost: A per on-topic paragraph dropped, B per spam paragraph kept.")
-        private Tuning.@Nullable LeastCost cost;
-
-        Tuning.Goal goal() {
-            if (minKept != null) {
-                return new Tuning.MinKept(minKept);
-            }
-            return minPrecision != null ? new Tuning.MinPrecision(minPrecision) : Objects.requireNonNull(cost);
+    @Override
+    protected void run() throws IOException {
+        checkOptions();
+        Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        if (multiLabel.isPresent()) {
+            finish(goal == null ? store(multiLabel.get().model()) : tune(multiLabel.get(), goal));
+        } else {
+            refuse("--label-separator", "requires a model from train --multi-label");
+            finish(goal == null ? store(model.read(console)) : tune(goal));
         }
     }
 
-    @Override
-    protected void run() throws IOException {
+    private void checkOptions() throws IOException {
         boolean modelOut = OptionValues.isDash(output);
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         refuse("--drop-threshold", "cannot be combined with tune, which selects that threshold");
+        if (goal == null) {
+            check(
+                    model.hasThresholds(),
+                    "name a target, such as --min-precision LABEL=0.9, --min-recall LABEL=0.9 or --min-kept 0.9, or"
+                            + " store a threshold with --threshold LABEL=P");
+            check(output != null, "storing a threshold requires -o; 'parasift evaluate' shows its effect");
+            refuse("--review", "requires a target");
+        } else {
+            check(!data.isEmpty(), "a target requires DATA, labelled rows that the model was not trained on");
+        }
         if (output != null && !modelOut) {
             TrainingOutput.requireWritable(output);
         }
-        Model read = model.readForLearning(console);
-        if (read.dropLabels().isEmpty()) {
-            throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", read.labels())
-                    + " (thresholds require spam; " + DropLabels.ADVICE + ")");
+    }
+
+    private TuningReport store(Model changed) {
+        OptionalDouble topic = ModelImpl.of(changed).topicModel().stream()
+                .mapToDouble(TopicModel::threshold)
+                .findFirst();
+        return stored(changed.thresholds(), topic, writer(changed));
+    }
+
+    private TuningReport store(MultiLabelModel changed) {
+        return stored(changed.thresholds(), OptionalDouble.empty(), writer(changed));
+    }
+
+    /** Reports the thresholds of a model that the options have changed. */
+    private TuningReport stored(Map<String, Double> thresholds, OptionalDouble topic, ModelWriter writer) {
+        if (!data.isEmpty()) {
+            console.complain("without a target, the data is not read; 'parasift evaluate' scores the new model on it");
         }
-        Corpus given = columns.readForModel(console, data, read.manifest());
-        Model old = model.forLabels(read, given, console);
-        Corpus corpus = given.spelledLike(old.labels());
-        model.templateCoverage().check(corpus, console);
+        StringBuilder text = new StringBuilder();
+        ObjectNode figures = JsonNodeFactory.instance.objectNode();
+        ObjectNode byLabel = figures.putObject("thresholds");
+        thresholds.forEach((label, threshold) -> {
+            text.append("threshold " + NumberFormats.plain(threshold) + " for " + label + "\n");
+            byLabel.put(label, threshold);
+        });
+        topic.ifPresent(threshold -> {
+            text.append("threshold " + NumberFormats.plain(threshold) + " for the topic filter\n");
+            figures.put("topicThreshold", threshold);
+        });
+        return new TuningReport(text.toString(), () -> figures, Optional.of(writer), Optional.empty());
+    }
+
+    private TuningReport tune(MultiLabelClassifier classifier, TuningGoal given) throws IOException {
+        MultiLabelModel old = classifier.model();
+        OfLabel target = resolved(given.ofLabel().orElseThrow(() -> withoutLabel(old.labels())), old.labels());
+        MultiLabelCorpus corpus = columns.readMultiLabel(console, data, separator.value(), Optional.of(old.manifest()));
+        EncoderMessages.encode(console, MultiLabelModelImpl.of(old).recipe(), corpus.texts());
+        return search(LabelTrials.of(classifier, corpus, target.label()), target)
+                .ofLabel(threshold -> writer(old.withThreshold(target.label(), threshold)));
+    }
+
+    private TuningReport tune(TuningGoal given) throws IOException {
+        Model read = model.forLabelledData().readForLearning(console);
+        if (given.ofLabel().isEmpty() && read.dropLabels().isEmpty()) {
+            throw withoutLabel(read.labels());
+        }
+        Corpus all = columns.readForModel(console, data, read.manifest());
+        model.templateCoverage().check(all, console);
+        if (!model.hasDropLabels() && TopicTrial.appliesTo(read, all)) {
+            return tuneTopic(model.withThresholds(read), all, resolved(given.ofTopic(), TopicTrial.LABELS));
+        }
+        Model old = model.forLabels(read, all, console);
+        Corpus corpus =
+                UnknownLabels.skip(all.spelledLike(old.labels()), old, columns.lenient() && !columns.strict(), console);
         EncoderMessages.encode(console, ModelImpl.of(old).recipe(), corpus);
-        Evaluation evaluation = Evaluation.of(ParagraphClassifier.of(old), corpus, Intervals.NONE);
-        List<Prediction> predictions = Predictions.forAnyThreshold(old, evaluation.predictions());
-        List<Prediction> removals = RemovalPredictions.of(old, predictions);
-        List<String> found = predictions.stream()
-                .map(row -> row.example().label())
-                .distinct()
-                .toList();
-        if (removals.stream().map(row -> row.example().label()).distinct().count() < 2) {
-            throw CorpusChecks.invalid(
-                    corpus,
-                    found.isEmpty() ? "no labelled rows" : "only " + String.join(" and ", found) + " rows",
-                    "rows to keep and rows to remove that the model was not trained on");
+        if (given.ofLabel().isEmpty()) {
+            return new DropTuningRun(given.ofRemovals(), review, unit, anyway).report(old, corpus, this::writer);
         }
-        List<String> files = TrainedOn.files(old, corpus);
-        boolean known = evaluation.onTrainingData() || !files.isEmpty();
-        if (known && !anyway) {
-            String seen = files.isEmpty() ? "all of these articles" : String.join(", ", files);
-            throw CorpusChecks.invalid(
-                    corpus,
-                    "the model was trained on " + seen,
-                    "unseen articles; --anyway tunes on these without a guarantee");
+        OfLabel target = resolved(given.ofLabel().get(), old.labels());
+        return search(LabelTrials.of(ParagraphClassifier.of(old), corpus, target.label()), target)
+                .ofLabel(threshold -> writer(old.withThreshold(target.label(), threshold)));
+    }
+
+    private TuningReport tuneTopic(Model old, Corpus articles, OfLabel target) {
+        TopicTrial topic = new TopicTrial(
+                old, ArticleCleaner.of(ParagraphClassifier.of(old)), TopicTrial.articles(articles, List.of(old)));
+        if (topic.relevant().ownThreshold().isEmpty()) {
+            throw new NoModelException(model.shown()
+                    + ": the labels are on whole articles, but the topic filter is off (expected a model with one)");
         }
-        SamplingUnits units = unit.of(corpus);
-        Tuning.Goal target = goal.goal();
-        Function<Tuning.Goal, Tuning> fromData =
-                other -> Tuning.of(RemovalPredictions.LABELS, removals, units, other, reviewed(old.policy()), 1);
-        Tuning chosen = fromData.apply(target);
-        boolean isOfSpam = old.labels().size() == 2 && old.dropLabels().equals(List.of("spam"));
-        Optional<Tuning> own = isOfSpam && !chosen.supported() && !known && target instanceof Tuning.MinKept kept
-                ? Tuning.ofModel(old, predictions, units, kept, Optional.ofNullable(review))
-                : Optional.empty();
-        Tuning tuning = recounted(own.orElse(chosen), old, predictions);
-        Optional<Tuning> best = known || tuning.supported()
-                ? Optional.empty()
-                : Tuning.bestSupported(target, fromData).map(other -> recounted(other, old, predictions));
-        boolean byArticle = !known
-                && !tuning.supported()
-                && units.name().equals("site")
-                && Tuning.of(
-                                RemovalPredictions.LABELS,
-                                removals,
-                                SamplingUnits.of(corpus, false),
-                                target,
-                                Optional.empty(),
-                                1)
-                        .supported();
-        boolean promised = tuning.supported() && !known;
-        boolean writable = promised || anyway || own.isPresent();
+        return search(target.label().equals(TopicTrial.ON_TOPIC) ? topic.relevant() : topic.others(), target)
+                .ofTopic(topic, threshold -> writer(old.withSubjectThreshold(threshold)));
+    }
+
+    private NoModelException withoutLabel(List<String> labels) {
+        return new NoModelException(model.shown() + ": the target must name a label, as in --min-precision "
+                + ShellWords.line(List.of(labels.getLast() + "=0.9")) + " or --min-recall (the model has "
+                + LabelSpelling.list(labels) + ")");
+    }
+
+    private OfLabel resolved(OfLabel target, List<String> labels) {
+        refuse("--review", "applies only to a target for the drop threshold");
+        try {
+            return new OfLabel(LabelSpelling.find(target.option(), target.label(), labels, ""), target.target());
+        } catch (IllegalArgumentException e) {
+            throw new NoModelException(model.shown() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private LabelTuningRun search(ThresholdTrial trial, OfLabel target) {
+        return new LabelTuningRun(trial, target.target(), unit.of(trial.test().corpus()));
+    }
+
+    private ModelWriter writer(Model tuned) {
+        return file -> ModelOption.write(console, model.keepingMarkup(tuned), file);
+    }
+
+    private ModelWriter writer(MultiLabelModel tuned) {
+        return file -> ModelOption.write(console, tuned, file);
+    }
+
+    /** Writes the model if it may be, and then the summary. */
+    private void finish(TuningReport report) throws IOException {
+        Optional<ModelWriter> writer =
+                report.tuned().filter(_ -> anyway || report.objection().isEmpty());
         String wrote = "nothing; pass -o to save the tuned model";
-        if (!writable) {
-            wrote = "nothing; -o with --anyway saves these thresholds without a guarantee";
+        if (writer.isEmpty()) {
+            wrote = report.tuned().isEmpty()
+                    ? "nothing"
+                    : "nothing; -o with --anyway saves these thresholds without a guarantee";
         } else if (output != null) {
-            Model tuned = RemovalPredictions.withThresholds(old, tuning.policy())
-                    .withManifest(manifest(old, corpus, tuning, promised));
-            ModelOption.write(console, model.keepingMarkup(tuned), output);
+            writer.get().write(output);
             wrote = output.toString();
         }
-        String text = CleaningLabels.of(old)
-                        .inReport(TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)
-                                + TuningText.alternatives(best, byArticle))
-                + "wrote     " + wrote + "\n";
-        if (modelOut) {
+        String text = report.text() + "wrote     " + wrote + "\n";
+        if (OptionValues.isDash(output)) {
             console.say(text.stripTrailing());
         } else {
-            json.write(console, text, () -> figures(corpus, old, tuning, evaluation, best));
+            json.write(console, text, report.json());
         }
-        if (!writable && output != null) {
-            console.complain(corpus.file() + ": the data does not support " + TuningText.option(tuning.goal()));
+        if (writer.isEmpty() && output != null) {
+            report.objection().ifPresent(console::complain);
             exitCode = ExitCode.BAD_INPUT;
         }
-    }
-
-    private static Tuning recounted(Tuning tuning, Model old, List<Prediction> predictions) {
-        return tuning.with(
-                RemovalPredictions.counts(RemovalPredictions.withThresholds(old, tuning.policy()), predictions));
-    }
-
-    /** Returns the review threshold from the option, or else the model's if it has one. */
-    private Optional<Double> reviewed(DecisionPolicy policy) {
-        return review == null && policy.review() < policy.drop()
-                ? Optional.of(policy.review())
-                : Optional.ofNullable(review);
-    }
-
-    private static ObjectNode figures(
-            Corpus corpus, Model old, Tuning tuning, Evaluation evaluation, Optional<Tuning> best) {
-        ObjectNode figures = tuning.toJson();
-        TrainedOn.files(old, corpus).forEach(figures.putArray("trainedOn")::add);
-        ScoresJson.addLeaked(figures, evaluation.leaked());
-        evaluation
-                .decided()
-                .ifPresent(before -> figures.putObject("before")
-                        .put("review", before.policy().review())
-                        .put("drop", before.policy().drop())
-                        .put("kept", before.counts().kept())
-                        .put("recall", before.counts().recall())
-                        .put("precision", before.counts().precision()));
-        best.ifPresent(other ->
-                figures.set("bestSupported", other.toJson().put("option", TuningText.option(other.goal()))));
-        return figures;
-    }
-
-    private static Map<String, String> manifest(Model old, Corpus corpus, Tuning tuning, boolean promised) {
-        TreeMap<String, String> manifest = new TreeMap<>(old.manifest());
-        manifest.keySet().removeIf(key -> key.startsWith("policy."));
-        manifest.put("policy.goal", tuning.goal().text());
-        manifest.put("policy.bound95", String.format(Locale.ROOT, "%.6f", tuning.bound()));
-        manifest.put("policy.boundedMetric", tuning.boundedMetric());
-        manifest.put("policy.supported", promised ? "yes" : "no");
-        manifest.put(
-                "policy.rows",
-                Long.toString(tuning.decisions().spam() + tuning.decisions().rest()));
-        manifest.put("policy.articles", Integer.toString(tuning.articles()));
-        manifest.put(
-                "policy.boundedBy", tuning.units().all() + " " + tuning.units().name() + "s");
-        corpus.sha256ByFile().forEach((file, hash) -> manifest.put("policy.data.sha256." + file, hash));
-        return manifest;
     }
 }

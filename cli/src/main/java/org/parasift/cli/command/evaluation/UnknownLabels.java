@@ -11,6 +11,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.summary.RowPlace;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** Handles the rows of a test set whose label the model does not know. */
@@ -34,7 +35,7 @@ final class UnknownLabels {
         for (Example row : corpus.examples()) {
             boolean unknown = row.isCounted() && !known.contains(row.label());
             if (unknown) {
-                String place = corpus.file() + ":" + row.line() + " " + MalformedDataException.quote(row.label());
+                String place = RowPlace.of(corpus, row) + " " + MalformedDataException.quote(row.label());
                 notices.skip("a label that the model does not know", "; the scores leave out these errors", place);
                 console.counts().add(-1); // the row was counted as read
             }

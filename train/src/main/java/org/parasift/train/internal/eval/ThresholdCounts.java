@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * Counts the positive and negative rows that each threshold selects, in total and by sampling unit. For cleaning, spam is
  * positive, and a selected row is dropped.
  */
-final class ThresholdCounts {
+public final class ThresholdCounts {
     /** The confidence level of all bounds. */
     static final double CONFIDENCE = 0.95;
 
@@ -23,7 +23,13 @@ final class ThresholdCounts {
     /** The unit of each row, numbered from 0 in the order of the rows. */
     private final int[] unitOf;
 
-    final int units;
+    /** Whether each row is the first of its unit. */
+    private final boolean[] isFirst;
+
+    /** Whether the bounds use only those rows, which are independent. */
+    private final boolean boundsFirstRows;
+
+    private final int units;
     final double[] thresholds;
 
     /** The positive and negative rows that each threshold selects. */
@@ -38,17 +44,26 @@ final class ThresholdCounts {
      * @param reached the number of thresholds that select it, which are the loosest ones
      * @param unit identifies its sampling unit
      */
-    record Row(boolean isPositive, int reached, int unit) {}
+    public record Row(boolean isPositive, int reached, int unit) {}
 
-    /** Counts rows at each threshold. The thresholds run from the loosest to the strictest. */
-    ThresholdCounts(List<Row> all, double[] thresholds) {
+    /**
+     * Counts rows at each threshold.
+     *
+     * @param thresholds from the loosest to the strictest
+     * @param boundsFirstRows whether the first row of each unit stands for it in the bounds. That allows the exact binomial bound,
+     *     which is far tighter if most units have only one row.
+     */
+    public ThresholdCounts(List<Row> all, double[] thresholds, boolean boundsFirstRows) {
         this.rows = all.toArray(Row[]::new);
         this.unitOf = new int[rows.length];
+        this.isFirst = new boolean[rows.length];
+        this.boundsFirstRows = boundsFirstRows;
         this.thresholds = thresholds;
         this.truePositives = new long[thresholds.length];
         this.falsePositives = new long[thresholds.length];
         Map<Integer, Integer> numbers = new HashMap<>();
         for (int i = 0; i < rows.length; i++) {
+            isFirst[i] = !numbers.containsKey(rows[i].unit);
             unitOf[i] = numbers.computeIfAbsent(rows[i].unit, _ -> numbers.size());
             positives += isPositive(i) ? 1 : 0;
             for (int t = 0; t < rows[i].reached; t++) {
@@ -113,7 +128,13 @@ final class ThresholdCounts {
     }
 
     private GroupedShare share(IntToDoubleFunction hits, IntToDoubleFunction all, double confidence) {
-        return new GroupedShare(byUnit(hits), byUnit(all), rows.length == units, confidence);
+        return boundsFirstRows
+                ? new GroupedShare(ofFirstRows(hits), ofFirstRows(all), true, confidence)
+                : new GroupedShare(byUnit(hits), byUnit(all), rows.length == units, confidence);
+    }
+
+    private double[] ofFirstRows(IntToDoubleFunction value) {
+        return byUnit(i -> isFirst[i] ? value.applyAsDouble(i) : 0);
     }
 
     /** Sums a value over the rows of each unit. */

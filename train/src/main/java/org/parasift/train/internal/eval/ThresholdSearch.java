@@ -9,7 +9,7 @@ import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.metrics.PermutationTest;
 
 /** Searches a grid for the threshold that labelled rows support; see {@code Tuning}. The seed is for the cost test. */
-record ThresholdSearch(ThresholdCounts rows, long seed) {
+public record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** Excludes no fold. */
     private static final int NONE = -1;
 
@@ -27,7 +27,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
      *
      * @param needed how many similar units without an error would support the target; 0 for a cost target
      */
-    record Choice(double threshold, boolean supported, double value, double bound, long needed) {}
+    public record Choice(double threshold, boolean supported, double value, double bound, long needed) {}
 
     /** Returns the candidates for a drop threshold, ascending; the last is 1. */
     static double[] dropGrid() {
@@ -35,7 +35,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     }
 
     /** Returns thresholds in equal steps between two log-odds, ascending, rounded to four significant digits. */
-    static DoubleStream grid(int low, int high) {
+    public static DoubleStream grid(int low, int high) {
         return IntStream.rangeClosed(low * STEPS, high * STEPS).mapToDouble(step -> {
             double p = 1 / (1 + Math.exp(-step / (double) STEPS));
             double unit = Math.pow(10, Math.floor(Math.log10(Math.min(p, 1 - p))) - 3);
@@ -59,7 +59,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     }
 
     /** Finds the strictest threshold with a guaranteed recall or, failing that, the strictest that meets the target. */
-    Choice recall(double share) {
+    public Choice recall(double share) {
         int proven = highest(t -> rows.recall(t) >= share && rows.recallShare(t).isAtLeast(share));
         int chosen = proven >= 0 ? proven : Math.max(0, highest(t -> rows.recall(t) >= share));
         GroupedShare known = rows.recallShare(chosen);
@@ -96,7 +96,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     }
 
     /** Finds the loosest threshold with a guaranteed precision, in whatever range the model's probabilities lie. */
-    Choice precision(double share) {
+    public Choice precision(double share) {
         long fewest = rows.precisionShare(0, confidence(1)).trialsWithoutMiss(share);
         return precision(share, (start, t) -> rows.selected(t) >= STARTS_BY_COUNT[start] * fewest);
     }
@@ -148,7 +148,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     }
 
     /** Finds the threshold with the lowest cost on these rows. */
-    Choice cost(double fp, double fn) {
+    public Choice cost(double fp, double fn) {
         int best = rows.cheapest(fp, fn, NONE);
         double cost = fp * rows.falsePositives[best] + fn * (rows.positives() - rows.truePositives[best]);
         double[] saved = rows.saved(fp, fn);

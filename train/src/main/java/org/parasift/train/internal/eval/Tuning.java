@@ -199,7 +199,7 @@ public record Tuning(
             }
             rows.add(new ThresholdCounts.Row(table.truth[row] == table.spam, reached, table.article[row]));
         }
-        return new ThresholdCounts(rows, thresholds);
+        return new ThresholdCounts(rows, thresholds, false);
     }
 
     /**

@@ -6,7 +6,7 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 
 /** Reads standalone texts as whole articles. */
-final class WholeArticles {
+public final class WholeArticles {
     // A text with fewer lines and characters is taken for a paragraph.
     private static final int MIN_LINES = 3;
     private static final int MIN_LENGTH = 1000;
@@ -14,7 +14,7 @@ final class WholeArticles {
     private WholeArticles() {}
 
     /** Returns whether most texts are articles rather than paragraphs. */
-    static boolean areMostOf(List<Example> texts) {
+    public static boolean areMostOf(List<Example> texts) {
         long articles = texts.stream()
                 .map(Example::text)
                 .filter(text -> text.length() >= MIN_LENGTH
@@ -24,7 +24,7 @@ final class WholeArticles {
     }
 
     /** Splits a text as cleaning does, and gives its label to each paragraph. */
-    static List<Example> paragraphs(Example text) {
+    public static List<Example> paragraphs(Example text) {
         Article split = ParagraphSplitter.split(text.article().id(), text.text());
         Article article = split.paragraphs().isEmpty() ? text.article() : split;
         return article.paragraphs().stream()

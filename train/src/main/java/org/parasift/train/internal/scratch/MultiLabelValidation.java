@@ -44,11 +44,6 @@ public record MultiLabelValidation(
      * @param progress receives the percentage of the work that is done
      */
     public static MultiLabelValidation of(
-            MultiLabelCorpus corpus, Split split, Candidate candidate, long seed, IntConsumer progress) {
-        return of(corpus, split, candidate, UserThresholds.NONE, seed, progress);
-    }
-
-    public static MultiLabelValidation of(
             MultiLabelCorpus corpus,
             Split split,
             Candidate candidate,
