@@ -360,8 +360,8 @@ public final class ModelImpl extends Model {
 
     public void requireTemplateSupport() {
         if (!supportsTemplates()) {
-            throw new IllegalArgumentException("site templates require a model with two labels, one of them '"
-                    + policy().dropLabel() + "', not " + labels());
+            throw new IllegalArgumentException(
+                    "site templates require a model with two labels, one of which it drops, not " + labels());
         }
     }
 

@@ -53,6 +53,8 @@ final class ModelSummary {
     }
 
     private static Optional<String> cell(Term term) {
-        return Optional.of(term.name()).filter(name -> name.startsWith(FeatureColumn.PREFIX));
+        return Optional.of(term.name())
+                .filter(name -> name.startsWith(FeatureColumn.PREFIX))
+                .map(name -> name.substring(FeatureColumn.PREFIX.length()));
     }
 }

@@ -124,10 +124,18 @@ public final class ParagraphExplanations {
     private String describeDecision(CleaningResult result, int index) {
         Verdict verdict = result.verdicts().get(index);
         if (!ModelImpl.of(classifier.model()).isCleaner()) {
-            return describe(verdict) + "\n";
+            return describe(verdict) + thresholds(verdict) + "\n";
         }
         return describe(verdict, classifier.model())
                 + (verdict.basis() == Basis.TEMPLATE ? "" : reasonLine(result.decisionReason(index)));
+    }
+
+    /** Compares each label that has a threshold of its own with that threshold. */
+    private String thresholds(Verdict verdict) {
+        return classifier.model().thresholds().entrySet().stream()
+                .map(own -> "; P(" + own.getKey() + ") " + NumberFormats.probability(verdict.probability(own.getKey()))
+                        + ", predicted from " + own.getValue())
+                .collect(Collectors.joining());
     }
 
     private static String reasonLine(Optional<String> reason) {

@@ -49,6 +49,7 @@ class InspectTest {
         assertThat(json.at("/thresholds/sport").asDouble()).isEqualTo(0.8);
         assertThat(json.at("/strongestWords/sport")).hasSize(2);
         assertThat(json.at("/strongestWords/sport/0/word").asText()).isEqualTo("goalkeeper");
+        assertThat(run("explain", "-", "-m", strict)).contains(", predicted from 0.8\n");
         assertThat(run("inspect", strict)).contains("\nthreshold    sport applies from a probability of 0.8\n");
     }
 

@@ -1,12 +1,17 @@
 package org.parasift.features.internal.recipe;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongToDoubleFunction;
+import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.features.internal.family.CharGrams;
+import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.FeatureBuffer;
@@ -23,7 +28,8 @@ import org.parasift.token.Tokens;
  *
  * <p>A word's term gathers its own feature, its character n-grams, and its part of the paragraph's vector. That vector is a
  * multiple of the sum of the words' vectors, so its share of a linear score is a sum over the words too. The vector of a
- * sentence encoder has no such parts, and is the one term {@value #WHOLE_VECTOR}. Any other feature is a term of its own.
+ * sentence encoder has no such parts, and is the one term {@value #WHOLE_VECTOR}. The size of a number in a feature column is
+ * one term too, such as {@code column:price~20} for a price near 20. Any other feature is a term of its own.
  */
 public final class TextTerms {
     /** Starts the name of a word or word n-gram. */
@@ -66,6 +72,7 @@ public final class TextTerms {
                 .family(VectorColumns.class)
                 .flatMap(vectors -> vectors.table().encoder())
                 .isPresent();
+        Map<String, String> positions = positions(page.cells());
         Map<Long, Double> charGrams = new HashMap<>();
         for (int i = 0; i < features.size(); i++) {
             long key = features.key(i);
@@ -76,6 +83,9 @@ public final class TextTerms {
             double value = features.value(i);
             if (name != null && name.startsWith(CHARS)) {
                 charGrams.put(key, value);
+            } else if (name != null && positions.containsKey(name)) {
+                isRegrouped = true;
+                parts.add(new Part(term(positions.get(name), 1), key, value));
             } else if (name != null) {
                 parts.add(new Part(term(name, value), key, value));
             } else if (hasEncoder) {
@@ -85,6 +95,28 @@ public final class TextTerms {
         ArticleText text = page.text();
         extractor.family(CharGrams.class).ifPresent(family -> credit(charGrams, family.orders(), text, paragraph));
         extractor.family(VectorColumns.class).ifPresent(family -> credit(family.table(), text, paragraph));
+    }
+
+    /** Maps the features that locate a number in its column to the name of the nearest knot. */
+    private Map<String, String> positions(Map<String, String> cells) {
+        Map<String, String> positions = new HashMap<>();
+        List<FeatureColumn> columns = extractor
+                .family(FeatureColumns.class)
+                .map(FeatureColumns::columns)
+                .orElse(List.of());
+        for (FeatureColumn column : columns) {
+            String rank = FeatureColumn.PREFIX + column.name();
+            SortedMap<String, Double> knots = new TreeMap<>();
+            column.features(cells.getOrDefault(column.name(), ""), knots::put);
+            knots.keySet().removeIf(name -> !name.startsWith(rank + "~"));
+            if (!knots.isEmpty()) {
+                String nearest = Collections.max(knots.entrySet(), Map.Entry.comparingByValue())
+                        .getKey();
+                positions.put(rank, nearest);
+                knots.keySet().forEach(name -> positions.put(name, nearest));
+            }
+        }
+        return positions;
     }
 
     /** Returns the number of a term, which gets the value if it is new. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,19 @@ class WordRankingTest {
         Explanation why = ParagraphClassifier.of(fit(VECTORS, TrainerSpec.USUAL)).explainText("a football");
         assertThat(why.label()).isEqualTo("sport");
         assertThat(why.strongest(1).getFirst().feature()).isEqualTo("word:football");
+    }
+
+    @Test
+    void aNumberInAFeatureColumnIsOneTerm() {
+        Extractor extractor = Recipe.parse(
+                        "recipe 1\ntokens\nwords orders=1\ncolumns numbers=price:10,20,90\nweighting tf=count idf=no norm=l2")
+                .compile();
+        AnalyzedPage page = new AnalyzedPage();
+        page.open("cheap", extractor.tokenizer());
+        page.setCells(Map.of("price", "18"));
+        assertThat(new TextTerms(extractor, page, 0, _ -> true).names())
+                .contains("word:cheap", "column:price~20")
+                .doesNotContain("column:price", "column:price~10");
     }
 
     @Test
