@@ -10,6 +10,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.result.Outcome;
@@ -69,6 +70,17 @@ public final class TrainingResult {
         return outcome instanceof Outcome.Tribuo tribuo
                 ? tribuo.evaluation()
                 : as(Outcome.SingleLabel.class).evaluation();
+    }
+
+    /**
+     * Lists every row with its cross-validated prediction, the most confident errors first, as {@code train --predictions} does.
+     *
+     * @return the predictions, for any kind of model
+     * @throws IllegalStateException if only the topic filter was corrected, or if every article had trained the starting model
+     */
+    public HeldOutPredictions predictions() {
+        return outcome.heldOutPredictions()
+                .orElseThrow(() -> new IllegalStateException("no row has a held-out prediction"));
     }
 
     /** {@return the model of multi-label data} */

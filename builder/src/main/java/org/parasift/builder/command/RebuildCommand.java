@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.training.Headline;
 import org.parasift.cli.command.training.UnnamedModel;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.io.internal.stream.AtomicFile;
@@ -87,11 +85,7 @@ final class RebuildCommand extends BaseCommand {
         Model model = train(Objects.requireNonNull(folder), settings);
         String details = ModelOption.writeAndDescribe(console, model, to) + "built in  " + comparison(model) + "\n";
         boolean toFile = !OptionValues.isDash(to);
-        new Headline(
-                        "rebuilt the built-in model",
-                        List.of(),
-                        toFile ? TrainingText.nextCommand("clean", to, List.of()) : "")
-                .print(console, details, !toFile);
+        console.describe(details + (toFile ? TrainingText.nextCommand("clean", to) : ""), !toFile);
     }
 
     /** Returns the model file, after checking that it may be written. */

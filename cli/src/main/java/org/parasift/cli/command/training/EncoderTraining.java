@@ -1,6 +1,7 @@
 package org.parasift.cli.command.training;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.encoder.EncoderMessages;
@@ -42,17 +43,18 @@ final class EncoderTraining {
     }
 
     /** Returns the summary's lines about the encoder, given the recipe of the saved model; nothing if none is open. */
-    String summary(Recipe saved) {
+    List<String> summary(Recipe saved) {
         if (encoder == null) {
-            return "";
+            return List.of();
         }
         String used = encoder.reference().prefix();
-        return "encoder   " + encoder.reference().name() + " ("
-                + encoder.reference().graph() + "): " + encoder.dimensions() + " dimensions, "
-                + encoder.pooling() + (used.isEmpty() ? "" : ", prefix '" + used.replace("\n", "\\n") + "'") + "\n"
-                + "          " + EncoderMessages.truncation(encoder) + "\n"
-                + (saved.encoder().isPresent()
-                        ? "          The model needs this encoder; if you move the model, put the folder next to it.\n"
-                        : "          A model without the encoder scored best, so the saved model does not need it.\n");
+        return List.of(
+                encoder.reference().name() + " (" + encoder.reference().graph() + "): " + encoder.dimensions()
+                        + " dimensions, " + encoder.pooling()
+                        + (used.isEmpty() ? "" : ", prefix '" + used.replace("\n", "\\n") + "'"),
+                EncoderMessages.truncation(encoder),
+                saved.encoder().isPresent()
+                        ? "The model needs this encoder; if you move the model, put the folder next to it."
+                        : "A model without the encoder scored best, so the saved model does not need it.");
     }
 }

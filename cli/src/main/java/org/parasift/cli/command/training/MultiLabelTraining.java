@@ -1,19 +1,11 @@
 package org.parasift.cli.command.training;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.output.Console;
-import org.parasift.cli.output.MultiLabelText;
-import org.parasift.cli.output.TrainingText;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.internal.result.Outcome;
-import org.parasift.train.internal.result.TrainingOutput;
 import picocli.CommandLine.Option;
 
-/** The options and the output of {@code train --multi-label}. */
+/** The options of {@code train --multi-label}. */
 final class MultiLabelTraining {
     /** The options of {@code train} that do not apply. */
     static final List<String> CONFLICTS = List.of(
@@ -49,23 +41,8 @@ final class MultiLabelTraining {
         return separator;
     }
 
-    /** Prints the summary of a run. */
-    void print(
-            Console console,
-            Outcome.MultiLabel outcome,
-            TrainingOutput files,
-            EncoderTraining encoder,
-            List<String> reading,
-            boolean toFile)
-            throws IOException {
-        List<String> options = new ArrayList<>(reading);
-        options.addAll(
-                separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
-        String next = toFile ? TrainingText.nextCommand("predict", files.model(), options) : "";
-        String details = MultiLabelText.details(outcome, files, toFile)
-                + encoder.summary(
-                        MultiLabelModelImpl.of(outcome.classifier().model()).recipe());
-        new Headline(Headline.scores(outcome.scores()), outcome.warnings(), next)
-                .print(console, Headline.withMethod(details, outcome.reason()) + next, !toFile);
+    /** Returns the options with which another command separates labels in the same way. */
+    List<String> separatorOption() {
+        return separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.text.Article;
@@ -33,6 +34,13 @@ final class Seeds {
         } catch (FileSystemAlreadyExistsException e) {
             return FileSystems.getFileSystem(jar).getPath("seeds");
         }
+    }
+
+    /** Returns whether some data is the seeds and nothing else. */
+    static boolean are(List<Path> data, Console console) throws IOException {
+        return data.size() == 1
+                && Files.isDirectory(data.getFirst())
+                && OverwriteGuard.same(data.getFirst(), folder(console));
     }
 
     /** Reads the seeds. They only add a warning to training on other data, so unreadable seeds count as none. */

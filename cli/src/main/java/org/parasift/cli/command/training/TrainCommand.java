@@ -1,10 +1,10 @@
 package org.parasift.cli.command.training;
-import java.util.ArrayList;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,21 +15,20 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.cleaning.PredictCommand;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.PredictionsOption;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.internal.calibration.CalibrationMethod;
 import org.parasift.train.internal.fit.BinaryRelevance;
 import org.parasift.train.internal.fit.CommonFeatures;
-import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
-import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.LearningCurve;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
@@ -115,6 +114,9 @@ public final class TrainCommand extends BaseCommand {
 
     @Mixin
     private final ReportOption report = new ReportOption();
+
+    @Mixin
+    private final PredictionsOption predictions = new PredictionsOption();
 
     @Option(
             names = "--no-learning-curve",
@@ -271,7 +273,7 @@ public final class TrainCommand extends BaseCommand {
     }
 
     private void train(List<Path> from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
-        Findings findings = new Findings();
+        FoldFindings folds = new FoldFindings(report.isWanted(), data.isEmpty() || Seeds.are(data, console));
         Outcome outcome;
         try (ProgressBar bar = new ProgressBar(console, false)) {
             bar.step(0, "reading");
@@ -279,39 +281,59 @@ public final class TrainCommand extends BaseCommand {
             earlier.requireTrainedOn(labelled.corpus());
             TrainingOptions options = options(labelled);
             bar.restart(); // the time of encoding says nothing about the time that is left
-            outcome = Routes.select(labelled, options).train(new Watch(bar, report.isWanted() ? findings : null));
+            outcome = Routes.select(labelled, options).train(folds.showingOn(bar));
         }
-        Path name = Path.of(outcome.corpus().name());
         if (!anyway && outcome.objection().isPresent()) {
-            if (outcome instanceof Outcome.FineTuning run) {
-                String summary = TrainingText.unsaved(run, name);
-                console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
-            }
-            console.complain(
-                    outcome.corpus().file() + ": " + outcome.objection().get() + " (--anyway writes the model)");
-            exitCode = ExitCode.BAD_INPUT;
+            reject(outcome, !toFile || report.instead());
             return;
         }
-        List<String> reading = columns.forFilesLike(from.getFirst(), !outcome.corpus().standalone());
         TrainingOutput files = outcome.save(to, console.readers());
-        switch (outcome) {
-            case Outcome.MultiLabel run -> multiLabel.print(console, run, files, encoder, reading, toFile);
-            case Outcome.Tribuo run -> TribuoTraining.print(console, run, files, name);
-            case Outcome.CorrectedFilter run -> {
-                String summary = TrainingText.of(run, files, name, toFile);
-                console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
-                if (report.isWanted()) {
-                    console.complain(
-                            "no report was written, because only the topic filter was corrected; use clean --report");
-                }
-            }
-            case Outcome.SingleLabel run -> {
-                finish(new SavedModel(run, files, name, toFile), reading, findings);
-                if (data.isEmpty() && toFile) {
-                    console.describe(
-                            "try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
-                }
-            }
+        warnOfUnusedOptions(outcome);
+        printScreen(outcome, files, toFile, from.getFirst(), folds.examples());
+        writePredictions(outcome);
+        if (report.isWanted() && outcome instanceof Outcome.SingleLabel run) {
+            TrainingReport page = new TrainingReport(run, folds.findings());
+            Optional<LearningCurve> curve = noLearningCurve
+                    ? Optional.empty()
+                    : page.learningCurve(console, heldOut == HeldOutGroup.SITE, seed);
+            report.write(console, page.html(curve, ReportOption.command(spec)));
+        }
+    }
+
+    /** Reports why a model is not saved. The predictions show the rows behind that, so they are written. */
+    private void reject(Outcome outcome, boolean resultOnStandardOutput) throws IOException {
+        if (outcome instanceof Outcome.FineTuning run) {
+            ResultScreens.unsaved(run).print(console, 0, resultOnStandardOutput);
+        }
+        writePredictions(outcome);
+        console.complain(
+                outcome.corpus().file() + ": " + outcome.objection().orElseThrow() + " (--anyway writes the model)");
+        exitCode = ExitCode.BAD_INPUT;
+    }
+
+    private void printScreen(Outcome outcome, TrainingOutput files, boolean toFile, Path first, HeldOutExamples examples)
+            throws IOException {
+        List<String> reading = new ArrayList<>(columns.forFilesLike(first, !outcome.corpus().standalone()));
+        reading.addAll(multiLabel.separatorOption());
+        Screen screen = new ResultScreens(encoder, examples).of(outcome);
+        new NextSteps(outcome, files, toFile, reading, predictions.isWanted(), report.isWanted()).addTo(screen);
+        if (data.isEmpty() && toFile && outcome instanceof Outcome.SingleLabel) {
+            screen.verbatim("try it    " + PredictCommand.example(TrainingText.near(files.model())));
+        }
+        int ofReport = noLearningCurve ? 1 : 2;
+        int following = (predictions.isWanted() ? 1 : 0) + (report.isWanted() ? ofReport : 0);
+        screen.print(console, following, !toFile || report.instead());
+    }
+
+    private void writePredictions(Outcome outcome) throws IOException {
+        if (!predictions.isWanted()) {
+            return;
+        }
+        Optional<HeldOutPredictions> rows = outcome.heldOutPredictions();
+        if (rows.isPresent()) {
+            predictions.write(console, rows::get);
+        } else {
+            console.complain("no predictions were written, because no row has a held-out prediction");
         }
     }
 
@@ -374,21 +396,21 @@ public final class TrainCommand extends BaseCommand {
         }
     }
 
-    private void finish(SavedModel run, List<String> reading, Findings findings) throws IOException {
-        if (base.hasDropThreshold() && !run.isFineTuned()) {
+    private void warnOfUnusedOptions(Outcome outcome) {
+        if (report.isWanted() && outcome instanceof Outcome.CorrectedFilter) {
+            console.complain("no report was written, because only the topic filter was corrected; use clean --report");
+        }
+        if (!(outcome instanceof Outcome.SingleLabel run)) {
+            return;
+        }
+        boolean isFineTuned = run instanceof Outcome.FineTuning compared
+                && compared.selection().fineTuned();
+        if (base.hasDropThreshold() && !isFineTuned) {
             console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
                     + " one; pass it to clean instead");
         }
-        if (given(List.of("--topic-threshold")).isPresent()
-                && !run.outcome().model().judgesSubject()) {
+        if (given(List.of("--topic-threshold")).isPresent() && !run.model().judgesSubject()) {
             console.complain("--topic-threshold has no effect, because the model has no topic filter");
-        }
-        run.print(console, encoder, reading, report.instead());
-        if (report.isWanted()) {
-            Optional<LearningCurve> curve = noLearningCurve
-                    ? Optional.empty()
-                    : run.learningCurve(console, heldOut == HeldOutGroup.SITE, seed, findings);
-            report.write(console, run.report(findings, curve, ReportOption.command(spec)));
         }
     }
 
@@ -403,32 +425,5 @@ public final class TrainCommand extends BaseCommand {
         return options.stream()
                 .filter(spec.commandLine().getParseResult()::hasMatchedOption)
                 .findFirst();
-    }
-
-    /** Shows progress, and collects the findings for a report unless they are null. */
-    private record Watch(ProgressBar bar, @Nullable Findings findings) implements Progress {
-        @Override
-        public void step(String what, int done, int of) {
-            if (done < of) {
-                bar.step((double) done / of, what);
-            }
-        }
-
-        @Override
-        public void advance(String what, int done, int of) {
-            bar.show((double) done / of, () -> what);
-        }
-
-        @Override
-        public boolean readsFoldModels() {
-            return findings != null;
-        }
-
-        @Override
-        public void fold(Optional<Model> model, List<Prediction> predictions) {
-            if (findings != null) {
-                findings.add(model, predictions);
-            }
-        }
     }
 }

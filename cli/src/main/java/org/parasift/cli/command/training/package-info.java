@@ -1,5 +1,6 @@
 /**
- * The commands that train a model. Start with {@link org.parasift.cli.command.training.TrainCommand}.
+ * The commands that train a model. Start with {@link org.parasift.cli.command.training.TrainCommand}. Its output is a
+ * {@code Screen}, which {@code ResultScreens} and {@code NextSteps} fill.
  *
  * <p>Internal: not part of the API.
  */

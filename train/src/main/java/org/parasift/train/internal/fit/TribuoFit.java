@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.StreamSupport;
 import org.parasift.classify.internal.math.weights.Link;
@@ -32,6 +33,11 @@ public final class TribuoFit {
     public static final int MAX_CART_FEATURES = 1000;
 
     private static final String CART = "org.tribuo.classification.dtree.CART";
+
+    private static final String WORD = "word:";
+
+    /** Among so many of a label's features, of both signs and all families, a few are single words. */
+    private static final int TOP_FEATURES = 200;
 
     private final Corpus corpus;
     private final Recipe recipe;
@@ -69,6 +75,20 @@ public final class TribuoFit {
 
     public Model<Label> model() {
         return model;
+    }
+
+    /** Returns the highest-weighted words of each label. Most models other than linear ones have none. */
+    public Map<String, List<String>> strongestWords() {
+        Map<String, List<String>> words = new TreeMap<>();
+        model.getTopFeatures(TOP_FEATURES)
+                .forEach((label, features) -> words.put(
+                        label,
+                        features.stream()
+                                .filter(feature ->
+                                        feature.getB() > 0 && feature.getA().matches(WORD + "\\S+"))
+                                .map(feature -> feature.getA().substring(WORD.length()))
+                                .toList()));
+        return words;
     }
 
     /** Returns whether rare features were removed before training. */

@@ -17,6 +17,7 @@ import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.html.Html;
 import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.summary.BaseComparison;
 import org.parasift.train.internal.summary.TrainerName;
 
@@ -83,7 +84,19 @@ public record Report(
         this(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.empty());
     }
 
+    /** Renders the page of an evaluation. */
     public String html() {
+        return html(Optional.empty());
+    }
+
+    /** Renders the page of the training run that this report is about. */
+    public String html(Outcome.SingleLabel run) {
+        return html(Optional.of(run));
+    }
+
+    private String html(Optional<Outcome.SingleLabel> run) {
+        Optional<ModelSelection> removals = run.flatMap(own ->
+                own instanceof Outcome.FineTuning tuning ? Optional.of(tuning.removals()) : Optional.empty());
         DataSections data = new DataSections(this);
         ChartSections charts = new ChartSections(this);
         DecisionPolicy policy = model.policy();
@@ -101,7 +114,8 @@ public record Report(
                 .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
                 .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
                 .and("suggestions", CorpusChecks.suggestionWarning(corpus))
-                .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view()))
+                .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view(removals)))
+                .and("run", run.map(own -> new RunSection(own).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())
                 .and("curves", charts.curves())

@@ -3,6 +3,7 @@ package org.parasift.train.internal.report;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -41,6 +42,9 @@ interface ReportData {
 
     /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
     static boolean scoresLabels(Model model, Optional<Split> split) {
+        if (!ModelImpl.of(model).isCleaner()) {
+            return true;
+        }
         return split.isPresent()
                 && (LabelOptions.hasSelectedThresholds(model.manifest())
                         || split.get().name().equals("text"));
@@ -52,12 +56,14 @@ interface ReportData {
 
     /** Returns the name of the F1 of spam that the report's scores have. */
     default String f1Name() {
-        return scoresLabels() ? "label F1" : "spam F1";
+        return scoresLabels() ? "label F1" : model().policy().dropLabel() + " F1";
     }
 
     /** Counts what cleaning does with the rows, if the model removes one of two labels. */
     default Optional<Decisions> removals() {
-        return Decisions.of(labels(), predictions(), model().policy());
+        return ModelImpl.of(model()).isCleaner()
+                ? Decisions.of(labels(), predictions(), model().policy())
+                : Optional.empty();
     }
 
     /** Returns the number of scored articles. */

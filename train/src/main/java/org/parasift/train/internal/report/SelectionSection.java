@@ -14,10 +14,14 @@ import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** The candidate models that training compared, and why one was chosen. Those for single texts are scored by their labels. */
 record SelectionSection(ModelSelection selection, Model model, boolean isPlain) {
-    View view() {
+    /** @param removals the same candidates, scored by what they remove */
+    View view(Optional<ModelSelection> removals) {
         List<View> tables = new ArrayList<>();
-        table("held-out folds", Candidate::heldOut).ifPresent(tables::add);
-        table("unseen sites", Candidate::unseenSites).ifPresent(tables::add);
+        table(selection, "held-out folds", Candidate::heldOut, isPlain).ifPresent(tables::add);
+        table(selection, "unseen sites", Candidate::unseenSites, isPlain).ifPresent(tables::add);
+        removals.filter(any -> isPlain)
+                .flatMap(removed -> table(removed, "in cleaning", Candidate::heldOut, false))
+                .ifPresent(tables::add);
         String chosen = selection.candidates().stream()
                 .filter(Candidate::chosen)
                 .map(Candidate::name)
@@ -29,12 +33,16 @@ record SelectionSection(ModelSelection selection, Model model, boolean isPlain) 
                 .and("topic", model.manifest().getOrDefault(FineTuner.TOPIC, ""));
     }
 
-    private Optional<View> table(String heading, Function<Candidate, Optional<Decisions>> scores) {
-        if (selection.candidates().stream().map(scores).allMatch(Optional::isEmpty)) {
+    private Optional<View> table(
+            ModelSelection compared,
+            String heading,
+            Function<Candidate, Optional<Decisions>> scores,
+            boolean ofLabels) {
+        if (compared.candidates().stream().map(scores).allMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
         List<List<String>> rows = new ArrayList<>();
-        for (Candidate candidate : selection.candidates()) {
+        for (Candidate candidate : compared.candidates()) {
             Optional<Decisions> own = scores.apply(candidate);
             rows.add(List.of(
                     candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
@@ -42,9 +50,9 @@ record SelectionSection(ModelSelection selection, Model model, boolean isPlain) 
                     own.map(of -> NumberFormats.percent(of.kept())).orElse("–")));
         }
         String story = CleaningLabels.of(model).story();
-        List<String> head = isPlain
+        List<String> head = ofLabels
                 ? List.of(heading, "label F1", "labelled " + story + " correctly")
-                : List.of(heading, "spam F1", story + " recall");
+                : List.of(heading, model.policy().dropLabel() + " F1", story + " recall");
         return Optional.of(View.table(head, rows));
     }
 }

@@ -77,7 +77,14 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
                     tile("Macro F1", NumberFormats.score(scores.macroF1())));
         }
         Scores.PerLabel spam = scores.label(ReportData.SPAM);
-        if (report.scoresLabels() && report.removals().isPresent()) {
+        if (report.removals().isEmpty()) {
+            return List.of(
+                    tile("Label F1", NumberFormats.score(spam.f1())),
+                    tile("Precision", NumberFormats.percent(spam.precision())),
+                    tile("Recall", NumberFormats.percent(spam.recall())),
+                    tile("Accuracy", NumberFormats.score(scores.accuracy())));
+        }
+        if (report.scoresLabels()) {
             Decisions removed = report.removals().get();
             return List.of(
                     tile("Label F1", NumberFormats.score(spam.f1())),

@@ -1,5 +1,6 @@
 package org.parasift.train.internal.result;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
@@ -18,6 +20,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -47,6 +50,9 @@ public sealed interface Outcome {
     default Optional<String> objection() {
         return Optional.empty();
     }
+
+    /** Lists the rows with their cross-validated predictions. It is empty if no row has one. */
+    Optional<HeldOutPredictions> heldOutPredictions();
 
     /** Writes the model, and next to it its manifest and metrics, for those who can read the data. */
     TrainingOutput save(Path file, InputPermissions readers) throws IOException;
@@ -88,6 +94,13 @@ public sealed interface Outcome {
         }
 
         @Override
+        default Optional<HeldOutPredictions> heldOutPredictions() {
+            return evaluation().onTrainingData()
+                    ? Optional.empty()
+                    : Optional.of(HeldOutPredictions.of(evaluation(), corpus()));
+        }
+
+        @Override
         default Split split() {
             return scored().split();
         }
@@ -122,6 +135,12 @@ public sealed interface Outcome {
         public ObjectNode metrics() {
             ObjectNode metrics = scored.metrics();
             choice.addTo(metrics);
+            unseenSites.ifPresent(scores -> {
+                ObjectNode json = metrics.putObject("unseenSites");
+                json.put("accuracy", scores.accuracy()).put("macroF1", scores.macroF1());
+                ObjectNode f1 = json.putObject("f1");
+                scores.perLabel().forEach((label, of) -> f1.put(label, of.f1()));
+            });
             return metrics;
         }
     }
@@ -165,6 +184,11 @@ public sealed interface Outcome {
         }
 
         @Override
+        public Optional<HeldOutPredictions> heldOutPredictions() {
+            return Optional.empty();
+        }
+
+        @Override
         public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
             return saveWithManifest(
                     model,
@@ -179,6 +203,7 @@ public sealed interface Outcome {
      * An outcome whose model gives each text any number of labels.
      *
      * @param tried all compared settings, in the order given
+     * @param predictions lists the held-out predictions, which takes time
      */
     record MultiLabel(
             String reason,
@@ -187,6 +212,7 @@ public sealed interface Outcome {
             MultiLabelClassifier classifier,
             List<Tried> tried,
             Tried chosen,
+            Supplier<HeldOutPredictions> predictions,
             List<String> warnings)
             implements Outcome {
         public MultiLabel {
@@ -207,13 +233,34 @@ public sealed interface Outcome {
         }
 
         @Override
+        public Optional<HeldOutPredictions> heldOutPredictions() {
+            return Optional.of(predictions.get());
+        }
+
+        private ObjectNode metrics() {
+            ObjectNode metrics = TrainingOutput.withSplit(ScoresJson.of(scores()), split);
+            ConstantLabels baseline = ConstantLabels.of(scores());
+            metrics.putObject("baselines").putObject(baseline.name()).put("microF1", baseline.microF1());
+            ArrayNode choice = metrics.putArray("choice");
+            for (Tried one : tried) {
+                choice.addObject()
+                        .put("trainer", one.candidate.trainer().toString())
+                        .put("recipe", one.candidate.name())
+                        .put("microF1", one.scores.microF1())
+                        .put("macroF1", one.scores.macroF1())
+                        .put("chosen", one.equals(chosen));
+            }
+            return metrics;
+        }
+
+        @Override
         public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
             TrainingOutput files = TrainingOutput.of(file);
             files.write(
                     readers,
                     classifier.model()::write,
                     new TreeMap<>(classifier.model().manifest()),
-                    TrainingOutput.withSplit(ScoresJson.of(scores()), split));
+                    metrics());
             return files;
         }
     }
@@ -231,6 +278,11 @@ public sealed interface Outcome {
             implements Outcome {
         public Tribuo {
             warnings = List.copyOf(warnings);
+        }
+
+        @Override
+        public Optional<HeldOutPredictions> heldOutPredictions() {
+            return Optional.of(HeldOutPredictions.of(evaluation, corpus));
         }
 
         @Override

@@ -99,9 +99,13 @@ final class ArticleComparison {
         this.ofBaseOnAnyTopic = decisions(tuned.ofBase().onAnyTopic(rows), policy);
     }
 
-    /** Selects a model. The base model is listed under the given name, and cannot be selected. */
-    ModelSelection select(String baseName) {
-        Optional<String> forScratch = reasonForScratch();
+    /**
+     * Selects a model. The base model is listed under the given name, and cannot be selected.
+     *
+     * @param removed the user's name for the label that cleaning removes
+     */
+    ModelSelection select(String baseName, String removed) {
+        Optional<String> forScratch = reasonForScratch(removed);
         boolean isTuned = forScratch.isEmpty();
         List<Candidate> candidates = new ArrayList<>();
         candidates.add(
@@ -116,10 +120,10 @@ final class ArticleComparison {
         }
         bases.forEach(
                 (name, counts) -> candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts))));
-        return new ModelSelection(candidates, forScratch.orElseGet(this::reasonForFineTuning));
+        return new ModelSelection(candidates, forScratch.orElseGet(() -> reasonForFineTuning(removed)));
     }
 
-    private Optional<String> reasonForScratch() {
+    private Optional<String> reasonForScratch(String removed) {
         if (!tuned.supportsLanguage()) {
             return Optional.of("the base model does not support the language of these articles");
         }
@@ -133,7 +137,7 @@ final class ArticleComparison {
         boolean clear = heldOut.lead() >= DECISIVE
                 || PairedComparison.of(LABELS, heldOut.tuned(), heldOut.scratch(), units, options.seed())
                         .isClear();
-        return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
+        return clear ? Optional.of("its " + removed + " F1 is clearly higher") : Optional.empty();
     }
 
     /**
@@ -183,7 +187,7 @@ final class ArticleComparison {
                 .isPresent();
     }
 
-    private String reasonForFineTuning() {
+    private String reasonForFineTuning(String removed) {
         if (tuned.knowsAllArticles()) {
             return "it is the default when no article can be held out";
         }
@@ -191,7 +195,7 @@ final class ArticleComparison {
             return objectionToScratch().orElse("training from scratch is not clearly better");
         }
         return heldOut.lead() <= -VISIBLE
-                ? "its spam F1 is higher than from scratch"
+                ? "its " + removed + " F1 is higher than from scratch"
                 : "training from scratch is not clearly better";
     }
 

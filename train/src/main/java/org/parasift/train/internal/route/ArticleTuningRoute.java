@@ -67,8 +67,8 @@ final class ArticleTuningRoute implements Route {
                             .predictions(LabelOptions.MOST_PROBABLE),
                     tuned.knowsAllArticles() ? List.of() : tuned.crossValidate(sites));
         });
-        ModelSelection selection =
-                new ArticleComparison(tuned, heldOut, bySite, options).select(data.asCandidate(base.name()));
+        ModelSelection selection = new ArticleComparison(tuned, heldOut, bySite, options)
+                .select(data.asCandidate(base.name()), data.labels().spam());
         boolean isTuned = selection.fineTuned();
 
         progress.step("writing", 5, STEPS);

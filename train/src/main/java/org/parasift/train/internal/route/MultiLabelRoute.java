@@ -99,7 +99,14 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         progress.step("completing the model", steps - 1, steps);
         Tried chosen = tried.get(candidates.indexOf(best.candidate()));
         return new Outcome.MultiLabel(
-                REASON, corpus, split, classifier(WordRanking.addTo(fit(split, best), corpus)), tried, chosen, warnings(chosen.scores()));
+                REASON,
+                corpus,
+                split,
+                classifier(WordRanking.addTo(fit(split, best), corpus)),
+                tried,
+                chosen,
+                best.predictions(),
+                warnings(chosen.scores()));
     }
 
     /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */

@@ -49,7 +49,7 @@ record Objections(String baseName, CleaningLabels labels, SamplingUnits units, l
         if (excess < REVERSED || excess < STANDARD_ERRORS * standardError) {
             return Optional.empty();
         }
-        return Optional.of("the labels seem reversed: the " + baseName + " model finds spam in " + inStory + " of "
+        return Optional.of("the labels seem reversed: the " + baseName + " model finds " + labels.spam() + " in " + inStory + " of "
                 + story + " rows labelled " + labels.story() + ", but in " + inSpam + " of " + spam + " labelled "
                 + labels.spam() + ". Label the story " + labels.story() + ", and what should be removed "
                 + labels.spam());
@@ -62,7 +62,7 @@ record Objections(String baseName, CleaningLabels labels, SamplingUnits units, l
         if (isGain(spamF1) && story.keptBefore() - story.keptAfter() <= PRICE_OF_GAIN) {
             return Optional.empty();
         }
-        return storyLoss(removals).or(() -> loss("spam F1", spamF1));
+        return storyLoss(removals).or(() -> loss(labels.spam() + " F1", spamF1));
     }
 
     /**
@@ -77,7 +77,7 @@ record Objections(String baseName, CleaningLabels labels, SamplingUnits units, l
         }
         return storyLoss(removals)
                 .filter(any -> isSignificantStoryLoss(removals))
-                .or(() -> loss("spam F1", spamF1))
+                .or(() -> loss(labels.spam() + " F1", spamF1))
                 .or(() -> loss("label F1", labelF1));
     }
 

@@ -89,14 +89,20 @@ public final class Routes {
                     "the labels on-topic and spam, which " + forTuning.get()
                             + " requires, or two others and --drop-label; to correct the topic filter, on-topic and off-topic");
         }
-        String cause = corpus.labels().size() > 2
-                ? "there are more than two labels"
-                : "nothing says which label is story and which is spam (see --drop-label)";
         return new ScratchRoute(
                 data,
                 options,
-                "from scratch, because " + cause
+                "from scratch, because " + causeOfScratch(corpus)
                         + (ArticleLabels.nameTopics(corpus) ? "; " + ArticleLabels.ADVICE : ""));
+    }
+
+    /** Mentions cleaning only if the data may be meant for it. */
+    private static String causeOfScratch(Corpus corpus) {
+        if (corpus.labels().size() > 2) {
+            return "there are more than two labels";
+        }
+        boolean mayClean = !corpus.standalone() || corpus.labels().contains(CleaningLabels.STANDARD.spam());
+        return mayClean ? "no label is marked for removal (see --drop-label)" : "the labels are your own";
     }
 
     /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */

@@ -1,4 +1,4 @@
-package org.parasift.cli.output;
+package org.parasift.cli.command.training;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +10,14 @@ import org.parasift.train.eval.Decisions;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.ModelSelection.Candidate;
 import org.parasift.train.internal.text.TextTable;
+import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
  * Formats the held-out scores of the models that a fine-tuning run compared.
  *
  * @param removals what the candidates remove, if the selection counts the labels of single texts
- * @param story the label of the story
  */
-record CandidateTable(ModelSelection selection, ModelSelection removals, boolean ofSingleTexts, String story) {
+record CandidateTable(ModelSelection selection, ModelSelection removals, boolean ofSingleTexts, CleaningLabels labels) {
     String text() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(new ArrayList<>(List.of("model")));
@@ -28,7 +28,7 @@ record CandidateTable(ModelSelection selection, ModelSelection removals, boolean
             addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
             addRemovals(rows, "", removals, Candidate::heldOut);
         } else {
-            text.append("How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
+            text.append("How well each model removes " + labels.spam() + " and keeps the story of held-out articles (1 is perfect)\n");
             addRemovals(rows, "", selection, Candidate::heldOut);
         }
         if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {
@@ -43,8 +43,8 @@ record CandidateTable(ModelSelection selection, ModelSelection removals, boolean
             String prefix,
             ModelSelection of,
             Function<Candidate, Optional<Decisions>> counts) {
-        addColumn(rows, prefix + "spam F1", of, counts, Decisions::f1);
-        addColumn(rows, story + " recall", of, counts, Decisions::kept);
+        addColumn(rows, prefix + labels.spam() + " F1", of, counts, Decisions::f1);
+        addColumn(rows, labels.story() + " recall", of, counts, Decisions::kept);
     }
 
     private static void addColumn(
