@@ -158,10 +158,6 @@ public final class DataOptions extends ReadingOptions {
         return corpus;
     }
 
-    public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
-        return readForModel(console, List.of(Objects.requireNonNull(data)), manifest);
-    }
-
     /** Reads texts with any number of labels each for training. May change the {@linkplain #columns() columns}. */
     public MultiLabelCorpus readMultiLabel(Console console, List<Path> data, String separator) throws IOException {
         return readMultiLabel(console, data, separator, Optional.empty());
@@ -180,11 +176,6 @@ public final class DataOptions extends ReadingOptions {
                 (folder, options) -> MultiLabelCorpus.read(folder, options, separator)));
         report(console, corpus.texts());
         return corpus;
-    }
-
-    public MultiLabelCorpus readMultiLabel(
-            Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
-        return readMultiLabel(console, List.of(data), separator, manifest);
     }
 
     /** Returns empty for a folder or a missing file. */

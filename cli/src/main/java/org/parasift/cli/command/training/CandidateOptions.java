@@ -1,5 +1,6 @@
 package org.parasift.cli.command.training;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -41,8 +42,9 @@ final class CandidateOptions {
             paramLabel = "RECIPE",
             converter = RecipeConverter.class,
             description =
-                    "Features to extract: articles, texts or words, each optionally with +vectors, or a recipe"
-                            + " file (default: chosen from the data). Repeat the option to select the best by cross-validation.")
+                    "Features to extract: articles, texts or words, each optionally with +vectors, a recipe"
+                            + " file, or its lines separated by ';' (default: chosen from the data)."
+                            + " Repeat the option to select the best by cross-validation.")
     private List<NamedRecipe> recipes = List.of();
 
     /** Passes the named trainers and recipes on. */
@@ -82,7 +84,7 @@ final class CandidateOptions {
         public NamedRecipe convert(String value) {
             try {
                 Optional<Recipe> named = Recipe.named(value);
-                return new NamedRecipe(value, named.isPresent() ? named.get() : read(Path.of(value)));
+                return new NamedRecipe(value.replace("\n", "; "), named.isPresent() ? named.get() : read(value));
             } catch (IOException e) {
                 throw new TypeConversionException("recipe '" + value + "' (expected articles, texts, words or a file)");
             } catch (IllegalArgumentException e) {
@@ -90,8 +92,9 @@ final class CandidateOptions {
             }
         }
 
-        private static Recipe read(Path file) throws IOException {
-            Recipe recipe = Recipe.parse(Files.readString(file));
+        private static Recipe read(String value) throws IOException {
+            boolean isInline = (value.contains(";") || value.contains("\n")) && !new File(value).exists();
+            Recipe recipe = Recipe.parse(isInline ? value : Files.readString(Path.of(value)));
             recipe.compile(); // refuses the families of tree models, whose learned data this option cannot supply
             return recipe;
         }

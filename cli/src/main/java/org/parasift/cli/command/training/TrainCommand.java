@@ -57,8 +57,8 @@ import picocli.CommandLine.Parameters;
                   parasift train
                   parasift train paragraphs.csv -o paragraphs.psm
                   parasift train topics.csv --label-column topic -o topics.psm
-                  parasift train topics.csv new-labels.jsonl -o topics.psm
                   parasift train articles.csv -o articles.psm --report articles.html
+                  parasift train topics.csv new-labels.jsonl -o topics.psm --predictions errors.csv
                   parasift train paragraphs.csv --drop-label junk -o cleaner.psm
                   parasift train corrections.csv -m articles.psm -o corrected.psm
                   parasift train relevance.csv -m built-in -o filter.psm
@@ -75,8 +75,7 @@ public final class TrainCommand extends BaseCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "DATA",
-            description = DataOptions.DATA + " Several are joined, and a later one corrects the labels of the same"
-                    + " texts. Default: the sample articles in seeds/.")
+            description = DataOptions.DATA + " Several are joined. Default: the sample articles in seeds/.")
     private List<Path> data = List.of();
 
     @Option(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.data.RowId;
+import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.html.Html;
 import org.parasift.train.internal.result.Choice;
 import org.parasift.train.internal.result.Outcome;
@@ -52,9 +52,10 @@ record RunSection(Outcome.SingleLabel run) {
     }
 
     private static Optional<View> leftOut(Outcome.FineTuning tuning) {
+        RowIds ids = new RowIds(tuning.corpus());
         List<View> rows = tuning.leftOut().stream()
                 .limit(LEFT_OUT_ROWS)
-                .map(row -> View.of("id", RowId.withoutFolders(tuning.corpus(), row))
+                .map(row -> View.of("id", ids.withoutFolders(row))
                         .and("text", Html.cut(row.text(), TEXT_CHARS)))
                 .toList();
         return rows.isEmpty()
