@@ -209,11 +209,17 @@ class TableOutputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7", "'mine'", "{'a': 1}"})
+    @ValueSource(strings = {"7", "'mine'", "{'a': 1}", "{'job': {'status': 'ok'}}"})
     void aFieldNamedParasiftIsRenamed(String value) throws IOException {
         assertThat(roundTrip(json("{'parasift': " + value + ", 'text': 'Talks'}"), "out.jsonl")
                         .replace('"', '\''))
                 .startsWith("{'parasift.1': " + value + ", 'text': 'Talks', 'parasift': {");
+    }
+
+    @Test
+    void aRenamedFieldGetsANameThatIsFree() throws IOException {
+        assertThat(roundTrip(json("{'parasift': 7, 'parasift.1': 8, 'text': 'Talks'}"), "out.jsonl"))
+                .startsWith("{\"parasift.2\": 7, \"parasift.1\": 8, ");
     }
 
     @Test

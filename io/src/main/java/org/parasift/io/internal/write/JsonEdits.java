@@ -1,7 +1,9 @@
 package org.parasift.io.internal.write;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.json.JsonSpan;
@@ -16,7 +18,7 @@ final class JsonEdits {
     static final String DISPLACED = RESULTS + ".1";
 
     private static final String KEY = '"' + RESULTS + '"';
-    private static final Pattern EARLIER_RESULT = Pattern.compile("(?s)\\{.*\"status\"\\s*+:\\s*+\"(ok|error)\"");
+    private static final Set<String> STATUSES = Set.of("\"ok\"", "\"error\"");
 
     private JsonEdits() {}
 
@@ -52,22 +54,39 @@ final class JsonEdits {
 
     /** Replaces the results of an earlier run, so that no key appears twice, or else appends the member. */
     private static String withResults(String object, boolean mayHaveResults, String results) {
-        Optional<JsonSpan> earlier = mayHaveResults
-                ? JsonSpan.childrenOf(object).stream()
-                        .filter(member -> object.startsWith(KEY, member.start()))
-                        .findFirst()
-                : Optional.empty();
+        if (!mayHaveResults) {
+            return append(object, results);
+        }
+        List<JsonSpan> members = JsonSpan.childrenOf(object);
+        Optional<JsonSpan> earlier = members.stream()
+                .filter(member -> object.startsWith(KEY, member.start()))
+                .findFirst();
         if (earlier.isEmpty()) {
             return append(object, results);
         }
         JsonSpan member = earlier.get();
-        if (EARLIER_RESULT.matcher(member.valueIn(object)).lookingAt()) {
+        if (isEarlierResult(member.valueIn(object))) {
             return object.substring(0, member.valueStart()) + results + object.substring(member.end());
         }
         String renamed = object.substring(0, member.start())
-                + JsonObject.quote(DISPLACED)
+                + JsonObject.quote(displacedName(members.stream().map(JsonSpan::name).toList()))
                 + object.substring(member.start() + KEY.length());
         return append(renamed, results);
+    }
+
+    private static boolean isEarlierResult(String value) {
+        return value.startsWith("{")
+                && JsonSpan.childrenOf(value).stream()
+                        .anyMatch(member -> member.name().equals("status") && STATUSES.contains(member.valueIn(value)));
+    }
+
+    /** Returns {@link #DISPLACED}, or the same with the first number that none of these names has. */
+    static String displacedName(Collection<String> taken) {
+        String name = DISPLACED;
+        for (int number = 2; taken.contains(name); number++) {
+            name = RESULTS + "." + number;
+        }
+        return name;
     }
 
     /** Appends the member after the last one, on a line of its own if the first has one. */

@@ -109,7 +109,7 @@ public final class JsonRecords {
         }
         String displaced = members.put(OURS, results);
         if (displaced != null) {
-            members.put(JsonEdits.DISPLACED, displaced);
+            members.put(JsonEdits.displacedName(members.keySet()), displaced);
         }
         return object(members);
     }
