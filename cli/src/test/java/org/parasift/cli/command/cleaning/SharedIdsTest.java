@@ -98,7 +98,7 @@ class SharedIdsTest {
     void articlesOfParagraphRowsAreQualified() throws IOException {
         String rows = "article,paragraph,url,text\na,0,u,Talks\na,1,u,They met.\na,0,v,Truce\na,1,v,It holds.\n";
         Run run = clean(write("rows.csv", rows), "--to=jsonl", "--drop-ids", write("ids", "a"));
-        assertThat(values(run.out(), "/parasift/id")).containsExactly("a#rows:1", "a#row3");
+        assertThat(values(run.out(), "/parasift/id")).containsExactly("a#rows:1", "a#rows:3");
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.Partition;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.record.ArticleNames;
 import org.parasift.io.internal.record.ArticleRows;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
@@ -206,9 +207,9 @@ final class Records extends DocumentReader {
     }
 
     private InputDocument article(ArticleRows.Rows rows) {
-        String ownId = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
-        Origin empty = identified(emptyOrigin(), ownId, idPrefix + rows.number());
-        String id = empty.qualifiedIdOr(ownId);
+        String article = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
+        Origin empty = identified(emptyOrigin(), ArticleNames.original(article), idPrefix + rows.number());
+        String id = empty.qualifiedIdOr(article);
         List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
         // Line numbers repeat across sheets, and one JSON line may hold a whole table.
         IdentityHashMap<DataRecord, Integer> indices = new IdentityHashMap<>();
