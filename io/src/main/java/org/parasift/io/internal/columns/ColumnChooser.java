@@ -16,8 +16,8 @@ import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.stream.Notices;
 
 /**
- * Chooses the columns of all inputs of a run. Files share theirs if they agree. Each stream gets its own when its turn comes, so
- * the output is locked before anything waits for input, and a writer may fill several pipes one after another.
+ * Chooses the columns of all inputs of a run. Files that lead to the same choice share it. A stream is examined only when it is
+ * read, so the output is locked before anything waits for input, and a writer may fill several pipes one after another.
  */
 public final class ColumnChooser implements ColumnSelector {
     private static final Set<Format> CHEAP_TO_OPEN = Set.of(Format.CSV, Format.TSV, Format.JSONL);

@@ -47,7 +47,7 @@ final class TextColumn {
      * The column to read instead.
      *
      * @param isEvidentAtOnce whether the first record of a stream is enough to show it
-     * @param isOfTeaser whether the replaced column has teasers, and so texts too
+     * @param isOfTeaser whether the replaced column has teasers, which are read where the new column is empty
      */
     record Replacement(ColumnProfile column, String note, boolean isEvidentAtOnce, boolean isOfTeaser) {}
 
@@ -152,7 +152,7 @@ final class TextColumn {
                 .toList();
     }
 
-    /** A short story is its own teaser. Beside a label, an uncut text is what was labelled. */
+    /** A short story may be the same in both columns. In a table with labels, a summary is not replaced, because it is what was labelled. */
     private boolean isTeaserOf(ColumnProfile whole) {
         boolean mayBeSummary = survey.column(Field.LABEL.usual()).isEmpty();
         double teasers = survey.fraction(named, whole, (text, other) -> {

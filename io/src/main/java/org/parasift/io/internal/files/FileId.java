@@ -3,7 +3,7 @@ package org.parasift.io.internal.files;
 import java.io.Serializable;
 
 /**
- * What stands for a file in the ids of its records, where its name alone would also name those of another file. {@code FileIds}
+ * The path that replaces a file's name in the ids of its records, if another file of the run has the same name. {@code FileIds}
  * chooses the values. Each is empty if the name is enough.
  *
  * @param whole for a file that is one article

@@ -17,7 +17,7 @@ import org.parasift.io.internal.stream.ByteWindow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
-/** Tells the wrappers of a file from its records, and opens them. What it has seen of the file counts. Not thread-safe. */
+/** Tells the wrappers of a file from its records, and opens them. Earlier objects of the file affect the decision. Not thread-safe. */
 final class JsonWrappers {
     /** The warning about a wrapper's own fields. */
     static final String OWN_FIELDS = "fields outside the articles are not copied to them";
@@ -72,7 +72,7 @@ final class JsonWrappers {
         boolean nested = path.size() > 1 && !options.fields().isNamed(Field.TEXT) && !JsonNesting.hasTitle(object);
         boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
         boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
-        // What lies beside a page describes it, so only the articles outside its object count.
+        // The siblings of a field such as html describe that page, so only articles outside its object count.
         int own =
                 (int) path.stream().takeWhile(name -> !TextField.isFormat(name)).count();
         List<String> around = own < path.size() ? path.subList(0, own) : path;

@@ -80,7 +80,7 @@ public final class FileIds {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
 
-    /** A text is rarely split, so the rows of {@code 4.json} stay {@code 4:1} and so on beside {@code 4.txt}. */
+    /** Whole files and numbered records compete separately, so {@code 4.txt} does not change the ids {@code 4:1} and {@code 4:2} of {@code 4.csv}. */
     private static void addIds(List<Located> files, Map<String, FileId> ids) {
         Choice whole = new Choice(files.stream().filter(file -> !file.isNumbered()), Located::wholeIds);
         Choice rows = new Choice(files.stream().filter(Located::mayBeNumbered), Located::numberedIds);

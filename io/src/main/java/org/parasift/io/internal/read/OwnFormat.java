@@ -56,7 +56,7 @@ public final class OwnFormat {
         return Decompression.open(raw, name, options.largestRatio());
     }
 
-    /** Returns whether the first record lies inside an object that is no line of JSON Lines. The reader stays open, because it would close the input. */
+    /** Returns whether the first record is inside a wrapper that is not a line of JSON Lines. The reader stays open, because it would close the input. */
     private static boolean isWrapped(InputStream raw, String name, ReadSettings options) {
         try {
             InputDocument first = DocumentReaders.open(raw, name, options.withArticle(""), "", true)

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.parasift.io.internal.field.Field;
 
 /**
- * Gives each paragraph row the name of its article, which only the rows to be joined share. A further article with the same name in
+ * Assigns each paragraph row to an article, so that exactly the rows to be joined have the same name. A further article with the same name in
  * the file is named after its first row, as in {@code 7#row41}. Not thread-safe.
  */
 public final class ArticleNames {

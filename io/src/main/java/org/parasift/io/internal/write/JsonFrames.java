@@ -34,7 +34,7 @@ final class JsonFrames {
     private boolean hasDroppedWrapper;
     private boolean hasValue;
 
-    /** Whether the next comma goes, because all values before it in its container were left out. */
+    /** Whether the next comma is omitted, because all values before it in its container were left out. */
     private boolean dropsComma;
 
     /** Whether a value has ended, and no comma has followed it. */

@@ -155,7 +155,7 @@ final class TableOutput implements RecordWriter {
                 + order.flush();
     }
 
-    /** Returns the blank lines and empty rows after the last row. A header there would lack the added columns, and goes. */
+    /** Returns the blank lines and empty rows after the last row. A repeated header is omitted, because it would lack the added columns. */
     private String widened(String rest, TableRow.Header header) {
         String blank = rest.replaceAll("(?m)^.*[\\p{L}\\p{N}].*\\R?", "");
         return RowExcerpt.widenEmptyRows(
