@@ -17,7 +17,6 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
-import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 
@@ -62,13 +61,19 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
     public String name(InputDocument document) {
-        Origin origin = document.origin();
-        if (origin.qualifiedId().isPresent()) {
-            // The first result keeps its name when a later run reads more files, which leaves no stale copy behind.
-            QualifiedId id = origin.qualifiedId().get();
-            return name(origin.folder(), id.isFirstInFolder() ? id.own() : id.id());
-        }
-        return hasPathAsId(document) ? nameByPath(document) : name(origin.folder(), idInFolder(document));
+        // The first result keeps its name when a later run reads more files, which leaves no stale copy behind.
+        return document.origin()
+                .qualifiedId()
+                .filter(id -> !id.isFirstInFolder())
+                .map(id -> name(document.origin().folder(), id.id()))
+                .orElseGet(() -> nameByOwnId(document));
+    }
+
+    /** Returns a record's path as if no other record had its id. */
+    public String nameByOwnId(InputDocument document) {
+        return hasPathAsId(document)
+                ? nameByPath(document)
+                : name(document.origin().folder(), idInFolder(document));
     }
 
     private String name(String where, String id) {
@@ -82,19 +87,19 @@ public final class OutputFolder implements AutoCloseable {
 
     /** A user's own id may look like a path too, but only the folders that its file is in become subfolders. */
     private static boolean hasPathAsId(InputDocument record) {
-        if (!record.id().startsWith(FileId.PATH_START)) {
+        if (!record.ownId().startsWith(FileId.PATH_START)) {
             return false;
         }
         String file =
                 Path.of(record.origin().file()).toAbsolutePath().normalize().toString();
-        String path = record.id().substring(1).replaceFirst(":\\d+$", "");
+        String path = record.ownId().substring(1).replaceFirst(":\\d+$", "");
         file = file.replace(File.separatorChar, '/');
         return file.endsWith(path) || InputFiles.withoutSuffix(file).endsWith(path);
     }
 
     /** Names the result of a file that shares its name with another: {@code ./a/4} as {@code a/4.txt}. */
     private String nameByPath(InputDocument record) {
-        String path = record.id().substring(FileId.PATH_START.length());
+        String path = record.ownId().substring(FileId.PATH_START.length());
         String id = path.substring(path.lastIndexOf('/') + 1);
         String where = path.substring(0, path.length() - id.length());
         Origin origin = record.origin();
@@ -129,8 +134,8 @@ public final class OutputFolder implements AutoCloseable {
         String folder = record.origin().folder();
         return switch (record.origin().format()) {
             case HTML, MHTML, DOCX ->
-                record.id().startsWith(folder) ? record.id().substring(folder.length()) : record.id();
-            default -> record.id();
+                record.ownId().startsWith(folder) ? record.ownId().substring(folder.length()) : record.ownId();
+            default -> record.ownId();
         };
     }
 

@@ -92,7 +92,7 @@ final class RejectsFolder implements Closeable {
     private String name(InputDocument.Text text) {
         return isCopiedWhole(text)
                 ? text.origin().folder() + source(text).getFileName()
-                : folder.name(text) + format(text).suffix();
+                : folder.nameByOwnId(text) + format(text).suffix();
     }
 
     private byte[] content(InputDocument.Text text) throws IOException {
