@@ -206,8 +206,7 @@ public final class CleanCommand extends ArticleCommand {
         cannotClean = model.cleaningRefusal().orElse("");
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
             cannotClean =
-                    model.shown() + ": the model has no label " + read.policy().dropLabel()
-                            + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
+                    model.shown() + ": the model has no label to remove (its labels: " + String.join(", ", read.labels())
                             + "); " + DropLabels.ADVICE
                             + ", or use predict or classify to write the labels, or --drop to remove phrases";
         }

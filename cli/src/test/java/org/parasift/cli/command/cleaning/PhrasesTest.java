@@ -121,7 +121,7 @@ class PhrasesTest {
         Run none = Run.in(root, ARTICLE, "clean", "-", "-m", topics);
         assertThat(none.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
         assertThat(none.out()).isEmpty();
-        assertThat(none.err()).contains("the model has no label spam, so it can remove nothing", "sport, world");
+        assertThat(none.err()).contains("the model has no label to remove", "sport, world");
         assertThat(cleanWith(topics, "--drop", "follow us")).isEqualTo(lines(STORY, MORE, LAST));
     }
 
