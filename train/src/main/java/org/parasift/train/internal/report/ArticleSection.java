@@ -13,6 +13,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
@@ -43,9 +44,10 @@ record ArticleSection(ReportData report, RowIds ids) {
                 .and("decides", decides());
     }
 
-    /** Returns whether the labels include the one that the model drops. */
+    /** Returns whether the model cleans, and the labels include the one that it drops. */
     private boolean decides() {
-        return report.labels().contains(report.model().policy().dropLabel());
+        return ModelImpl.of(report.model()).isCleaner()
+                && report.labels().contains(report.model().policy().dropLabel());
     }
 
     private View article(List<Prediction> own, Map<String, List<Example>> unsure) {
