@@ -89,9 +89,14 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
                         run.corpus().standalone()
                                 ? GainText.overBase(gain, BaseComparison.of(run.removals()), labels)
                                 : GainText.overBase(gain, labels)));
-        screen.add("chosen", selection.chosen() + ": " + selection.reason())
-                .detail("compared", compared(selection, run.corpus().standalone() ? "label" : labels.spam()))
-                .detail("topic", TopicSetting.describe(model));
+        screen.add("chosen", selection.chosen() + ": " + selection.reason());
+        List<String> topic = TopicSetting.describe(model);
+        if (model.judgesSubject() && topic.size() == 1) { // the filter stays, and made no error
+            screen.setting("topic", topic.getFirst());
+        } else {
+            screen.add("topic", topic);
+        }
+        screen.detail("compared", compared(selection, run.corpus().standalone() ? "label" : labels.spam()));
         threshold(screen, model);
         screen.detail("left out", leftOut(run));
         FollowedLabels.of(run).ifPresent(followed -> {
@@ -120,8 +125,12 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
         screen.add("cleaning", cleaning.stream().toList());
     }
 
+    /** Skips the words with a comma, which separates them on the screen. */
     private static List<String> words(List<WordEffect> effects) {
-        return effects.stream().map(WordEffect::word).toList();
+        return effects.stream()
+                .map(WordEffect::word)
+                .filter(word -> !word.contains(","))
+                .toList();
     }
 
     private static String cleaning(Evaluation.Decided decided, String removed, Model model) {

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 /** Measures, shortens and wraps text by the columns that it takes on a terminal. */
 final class TerminalText {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028\\u2029\\u202a-\\u202e\\u2066-\\u2069]");
-    private static final Pattern AFTER_CLAUSE = Pattern.compile("(?<=[.;]) ");
+
+    /** The places to break a line, the best first. */
+    private static final List<Pattern> BREAKS = List.of(Pattern.compile("(?<=[.;]) "), Pattern.compile("(?<=[.;,]) "));
 
     /** The first and last code point of each block of double width: East Asian scripts and emoji. */
     private static final int[][] WIDE = {
@@ -82,9 +84,12 @@ final class TerminalText {
     static List<String> wrap(String text, int columns) {
         String shown = visible(text);
         List<String> byWords = fill(shown.split(" "), columns);
-        List<String> byClauses = fill(AFTER_CLAUSE.split(shown), columns);
-        boolean fits = byClauses.stream().allMatch(line -> width(line) <= columns);
-        return fits && byClauses.size() <= byWords.size() ? byClauses : byWords;
+        return BREAKS.stream()
+                .map(place -> fill(place.split(shown), columns))
+                .filter(lines -> lines.size() <= byWords.size())
+                .filter(lines -> lines.stream().allMatch(line -> width(line) <= columns))
+                .findFirst()
+                .orElse(byWords);
     }
 
     private static List<String> fill(String[] pieces, int columns) {

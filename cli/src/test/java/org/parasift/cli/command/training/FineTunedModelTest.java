@@ -52,7 +52,7 @@ class FineTunedModelTest {
     @Test
     void trainPrintsAllCandidatesAndRecordsTheTribuoTrainer() throws IOException {
         assertThat(training.out())
-                .containsSubsequence("\nfine-tuned ", "\nfrom scratch ", "\nbuilt-in ", "chosen    fine-tuned");
+                .containsSubsequence("chosen    fine-tuned", "spam F1: fine-tuned ", ", from scratch ", ", built-in ");
         assertThat(Files.readString(root.resolve("own.manifest.json")))
                 .contains("org.tribuo.classification.liblinear.LibLinearClassificationTrainer");
         assertThat(Files.readString(root.resolve("own.metrics.json"))).contains("\"selection\"");
@@ -117,7 +117,7 @@ class FineTunedModelTest {
         Run again = run("train", Run.SEEDS, "-m", model, "-o", root.resolve("again.psm"));
         assertThat(again.out())
                 .contains("all articles trained the own.psm model")
-                .containsPattern("fine-tuned +- +-\n")
+                .containsPattern("compared  spam F1: from scratch [.0-9]+\n")
                 .doesNotContain("accuracy");
         assertThat(Files.readString(root.resolve("again.metrics.json"))).contains("\"scoresOf\" : \"from scratch\"");
     }

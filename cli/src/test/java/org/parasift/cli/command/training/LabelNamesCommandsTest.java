@@ -78,10 +78,11 @@ class LabelNamesCommandsTest {
         assertThat(train.succeeded().out())
                 .contains(
                         "method    fine-tuning",
-                        "label F1  spam F1  keep recall",
+                        "cleaning  drop F1 0.",
+                        ", keep recall ",
                         "topic     no filter",
                         "compared with built-in --any-topic")
-                .doesNotContain("on-topic");
+                .doesNotContain("on-topic", "spam");
         assertThat(report).content().contains("of the rows labelled <b>drop</b>", " instead of 0.");
         assertThat(folder.resolve("java.psm")).hasSameBinaryContentAs(model);
         assertThat(json(Files.readString(folder.resolve("own.metrics.json"))).fieldNames())

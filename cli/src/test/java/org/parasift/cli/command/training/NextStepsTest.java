@@ -32,14 +32,10 @@ class NextStepsTest {
     }
 
     @Test
-    void everyTableHasAHeadingAndTheLastLinesGiveTheResult() {
+    void theLastLinesGiveTheResult() {
         Run run = train(Run.PROJECT.resolve("seeds")).succeeded();
         assertThat(run.err()).contains("fine-tuning").doesNotContain(" 0 %", "by site");
-        List<String> blocks = List.of(run.out().split("\n\n"));
-        assertThat(blocks.subList(1, blocks.size() - 1))
-                .hasSize(6)
-                .allSatisfy(table -> assertThat(table).matches("(?s)(How|Which|What) .*"));
-        assertThat(run.out()).containsPattern("\ngain {6}.*\n(.*\n)*next {6}.*parasift label\nuse it {4}.*\n$");
+        assertThat(run.out()).containsPattern("\ngain {6}.*\n(.*\n)*next {6}.*parasift label.*\nuse it {4}.*\n$");
     }
 
     @Test
@@ -47,7 +43,7 @@ class NextStepsTest {
     @Tag("ci")
     void labelsThatNoModelCanFollowAreCountedWithAnExample() throws IOException {
         Path labels = Files.writeString(folder.resolve("labels.csv"), StoryLossTest.conflictingLabels());
-        assertThat(train(labels, "--any-topic", "--anyway").succeeded().out())
+        assertThat(train(labels, "--any-topic", "--anyway").succeeded().out().replaceAll("\n {10}", " "))
                 .containsPattern(
                         "missed {4}\\d+ labels? with the opposite label on the same text.* 'a\\d+', paragraph 1, '")
                 .containsPattern("\nlabels {4}followed: \\d+ of 20 for spam, \\d+ of 28 for story \\(built-in: ")

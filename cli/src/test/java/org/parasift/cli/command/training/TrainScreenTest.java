@@ -103,7 +103,7 @@ class TrainScreenTest {
 
         assertThat(screen).contains("\nchosen    among 4: liblinear(");
         assertThat(metrics().get("choice")).hasSize(4);
-        assertThat(report).content().contains("cost&#61;0.1", "cost&#61;3.0", "(chosen)");
+        assertThat(report).content().contains("cost=0.1", "cost=3.0", "(chosen)");
     }
 
     @Test

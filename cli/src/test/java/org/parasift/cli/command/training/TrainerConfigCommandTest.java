@@ -54,7 +54,7 @@ class TrainerConfigCommandTest {
     @Tag("slow")
     void otherModelsAreSavedInTribuosFormat(String config) throws IOException {
         Run run = train(config, "m.psm");
-        assertThat(run.out()).as(run.err()).contains("accuracy", "m.tribuo", "protobuf");
+        assertThat(run.out()).as(run.err()).contains("accuracy", "m.tribuo", "Model.deserializeFromFile");
         assertThat(root.resolve("m.psm")).doesNotExist();
         assertThat(root.resolve("m.tribuo.metrics.json")).content().contains("heldOut");
         Model<Label> saved = Model.deserializeFromFile(root.resolve("m.tribuo")).castModel(Label.class);

@@ -31,11 +31,11 @@ class TrainingBaselineTest {
     @Tag("slow")
     void theBuiltInModelScoresTheSameInBothKindsOfRun() throws IOException {
         String table = trainWithReport(PARAGRAPHS, "--model=built-in");
-        String f1 = table.replaceFirst("(?s).*\nbuilt-in +([.0-9]+) .*", "$1");
+        String f1 = table.replaceFirst("(?s).*\ncompared .*, built-in ([.0-9]+)\n.*", "$1");
         String headline = "<b>built-in</b> scores label F1 " + f1;
         assertThat(report()).contains(headline).containsPattern("Fine-tuned with Parasift.*SVM.*Tribuo.*LibLinear");
 
-        assertThat(trainWithReport(PARAGRAPHS, "--recipe=words")).contains("texts, compared with built-in\n");
+        assertThat(trainWithReport(PARAGRAPHS, "--recipe=words")).containsPattern("texts,\\s+compared with built-in\n");
         assertThat(report()).contains(headline);
     }
 

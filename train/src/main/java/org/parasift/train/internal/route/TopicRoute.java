@@ -6,6 +6,7 @@ import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
@@ -38,6 +39,10 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.put("base", base.name());
         manifest.put("seed", Long.toString(options.seed()));
+        if (corpus.standalone()) {
+            // Evaluations leave these articles out. The prefix keeps them apart from the texts that a model was trained on.
+            manifest.put("corrections." + TrainedOn.TEXTS, TrainedOn.hashesOfTexts(corpus));
+        }
         progress.step("writing", 2, STEPS);
         return new Outcome.CorrectedFilter(
                 corpus, Split.byArticle(corpus, options.seed()), model.withManifest(manifest));
