@@ -203,7 +203,12 @@ public final class Extractor {
 
     /** Returns the first family of a class. */
     public <T extends FeatureFamily> Optional<T> family(Class<T> type) {
-        return families.stream().filter(type::isInstance).map(type::cast).findFirst();
+        for (FeatureFamily family : families) {
+            if (type.isInstance(family)) {
+                return Optional.of(type.cast(family));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the names of all features that a paragraph with this text can have. They do not depend on its article. */

@@ -72,24 +72,26 @@ public final class TextTerms {
                 .family(VectorColumns.class)
                 .flatMap(vectors -> vectors.table().encoder())
                 .isPresent();
+        Map<Long, String> nameOfKey = keyNames.byKey();
         Map<String, String> positions = positions(page.cells());
         Map<Long, Double> charGrams = new HashMap<>();
         for (int i = 0; i < features.size(); i++) {
             long key = features.key(i);
-            if (!isKnown.test(key)) {
+            String name = nameOfKey.get(key);
+            boolean isCreditedToWords = name == null && !hasEncoder; // only dimensions have no name
+            if (isCreditedToWords || !isKnown.test(key)) {
                 continue;
             }
-            String name = keyNames.byKey().get(key);
             double value = features.value(i);
-            if (name != null && name.startsWith(CHARS)) {
+            if (name == null) {
+                parts.add(new Part(term(WHOLE_VECTOR, 1), key, value));
+            } else if (name.startsWith(CHARS)) {
                 charGrams.put(key, value);
-            } else if (name != null && positions.containsKey(name)) {
+            } else if (positions.containsKey(name)) {
                 isRegrouped = true;
                 parts.add(new Part(term(positions.get(name), 1), key, value));
-            } else if (name != null) {
+            } else {
                 parts.add(new Part(term(name, value), key, value));
-            } else if (hasEncoder) {
-                parts.add(new Part(term(WHOLE_VECTOR, 1), key, value));
             }
         }
         ArticleText text = page.text();
@@ -170,7 +172,8 @@ public final class TextTerms {
             while (to < last && tokens.start(to) < end) {
                 to++;
             }
-            String name = WORD + String.join(" ", words.subList(current[0] - first, to - first));
+            List<String> covered = words.subList(current[0] - first, to - first);
+            String name = WORD + (covered.size() == 1 ? covered.getFirst() : String.join(" ", covered));
             subwords.add(new Subword(term(name, 1), row));
         });
     }

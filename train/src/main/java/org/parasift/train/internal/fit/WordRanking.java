@@ -37,10 +37,10 @@ import org.parasift.train.internal.fit.TermEffects.Explained;
  * their {@linkplain TermEffects effects}. Only {@linkplain CommonFeatures common or public} words are stored.
  */
 public final class WordRanking {
-    // The sample is a tenth of the text within these limits, and is divided evenly among the labels.
-    private static final int SAMPLED_PART = 10;
-    private static final long MIN_CHARS = 200_000;
-    private static final long MAX_CHARS = 1_000_000;
+    // The sample is a twentieth of the text within these limits, and is divided evenly among the labels.
+    private static final int SAMPLED_PART = 20;
+    private static final long MIN_CHARS = 80_000;
+    private static final long MAX_CHARS = 500_000;
     private static final int MIN_ROWS_PER_LABEL = 10;
 
     /** The number of rows that one task explains with the same buffers. */
