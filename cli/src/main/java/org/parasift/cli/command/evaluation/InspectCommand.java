@@ -1,7 +1,6 @@
 package org.parasift.cli.command.evaluation;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,9 @@ public final class InspectCommand extends BaseCommand {
             description = "Number of words and features to list for each label, also on a terminal (default: 10).")
     private int features = 10;
 
-    @Option(names = "--json", description = "Print the labels, thresholds, strongest words, recipe and manifest as JSON.")
+    @Option(
+            names = "--json",
+            description = "Print the labels, thresholds, strongest words, recipe and manifest as JSON.")
     private boolean json;
 
     @Override
@@ -83,7 +84,6 @@ public final class InspectCommand extends BaseCommand {
                 .write("file         " + option.shown() + ", a multi-label model"
                         + "\nlabels       " + labels(model.labels())
                         + "\ndecisions    " + MultiLabelText.rule(model) + "\n"
-                        + thresholds(model.thresholds())
                         + featureColumns(model.featureColumns())
                         + provenance(model.recipe(), model.manifest())
                         + strongest(model.labels(), model::strongestTerms)
@@ -101,13 +101,6 @@ public final class InspectCommand extends BaseCommand {
 
     private static String featureColumns(List<String> names) {
         return names.isEmpty() ? "" : "columns      " + String.join(", ", names) + "\n";
-    }
-
-    private static String thresholds(Map<String, Double> thresholds) {
-        return thresholds.entrySet().stream()
-                .map(own -> "threshold    " + own.getKey() + " applies from a probability of "
-                        + BigDecimal.valueOf(own.getValue()).toPlainString() + "\n")
-                .collect(Collectors.joining());
     }
 
     private void describe(ModelOption option, ModelImpl model) throws IOException {
@@ -140,10 +133,8 @@ public final class InspectCommand extends BaseCommand {
             text.append("decisions    P(" + String.join(" or ", model.dropLabels()) + "): "
                     + Figures.thresholds(model.policy()) + "\n");
         }
-        text.append(thresholds(model.thresholds()));
-        if (!model.labelThresholds().isEmpty() && model.thresholds().size() < model.labels().size() - 1) {
-            text.append((model.thresholds().isEmpty() ? "threshold    " : "             otherwise, ")
-                    + TrainingText.labelRule(model) + "\n");
+        if (!model.thresholds().isEmpty() || !model.labelThresholds().isEmpty()) {
+            text.append("threshold    " + TrainingText.labelRule(model) + "\n");
         }
         model.topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "

@@ -50,7 +50,7 @@ class InspectTest {
         assertThat(json.at("/strongestWords/sport")).hasSize(2);
         assertThat(json.at("/strongestWords/sport/0/word").asText()).isEqualTo("goalkeeper");
         assertThat(run("explain", "-", "-m", strict)).contains(", predicted from 0.8\n");
-        assertThat(run("inspect", strict)).contains("\nthreshold    sport applies from a probability of 0.8\n");
+        assertThat(run("inspect", strict)).contains("the label sport applies from a probability of 0.800");
     }
 
     @Test

@@ -1,8 +1,9 @@
 package org.parasift.features.internal.family;
-import org.parasift.token.Token;
 
 import java.util.List;
 import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.text.WordLists;
+import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -17,6 +18,11 @@ public record StopWords(List<String> words) implements FeatureFamily {
         if (words.isEmpty()) {
             throw new IllegalArgumentException("no stop words (expected words=… or list=english)");
         }
+    }
+
+    /** Returns the common English words that {@code list=english} names. */
+    public static StopWords english() {
+        return new StopWords(WordLists.stopWords());
     }
 
     @Override

@@ -7,11 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.Reason;
@@ -22,6 +24,7 @@ import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.words.ContrastWeights;
 import org.parasift.classify.internal.parts.words.KeyWeights;
 import org.parasift.classify.internal.parts.words.StrongestTerms;
+import org.parasift.features.internal.family.StopWords;
 import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
@@ -47,6 +50,7 @@ public final class WordRanking {
     private static final int BATCH = 32;
 
     private static final int NO_LABEL = -1;
+    private static final Set<String> STOP_WORDS = Set.copyOf(StopWords.english().words());
 
     /** A training row with the indices of its labels. */
     private record Row(Example example, List<Integer> labels) {}
@@ -175,7 +179,7 @@ public final class WordRanking {
             double sign = why.label().equals(example.label()) ? 1 : -1;
             Map<String, Double> terms = new LinkedHashMap<>();
             for (Reason reason : why.reasons()) {
-                if (isWord(reason.feature())) {
+                if (hasContentWord(reason.feature())) {
                     terms.merge(reason.feature(), sign * reason.contribution(), Double::sum);
                 }
             }
@@ -187,10 +191,12 @@ public final class WordRanking {
         return explained;
     }
 
-    /** A network also reads punctuation marks as words. */
-    private static boolean isWord(String term) {
+    /** Any network tells prose by its punctuation and stop words, so those would head the list whatever the data. */
+    private static boolean hasContentWord(String term) {
         return term.startsWith(TextTerms.WORD)
-                && term.substring(TextTerms.WORD.length()).codePoints().anyMatch(Character::isLetterOrDigit);
+                && Stream.of(term.substring(TextTerms.WORD.length()).split(" "))
+                        .anyMatch(word -> !STOP_WORDS.contains(word)
+                                && word.codePoints().anyMatch(Character::isLetterOrDigit));
     }
 
     /** Returns a key for counting a term. That of a single word is its feature's, by which a public word is recognized. */
