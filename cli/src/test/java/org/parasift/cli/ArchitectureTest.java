@@ -47,6 +47,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
@@ -82,7 +83,8 @@ class ArchitectureTest {
         Template.class,
         Topic.class,
         Verdict.class,
-        WebPage.class
+        WebPage.class,
+        WordEffect.class
     };
 
     @ArchTest

@@ -14,7 +14,7 @@
  * </ol>
  *
  * <p>{@code settings.PassSettings} holds the numbers that are set by hand. {@code multilabel.MultiLabelModelImpl} is a text classifier
- * that needs no pipeline.
+ * that needs no pipeline. {@code words.StrongestTerms} lists the words that speak most for each label.
  */
 @NullMarked
 package org.parasift.classify.internal.parts;
