@@ -59,7 +59,7 @@ def fitted():
 def test_a_large_call_gets_the_same_labels_without_all_probabilities(monkeypatch, texts, labels):
     with quick().fit(texts, labels) as classifier:
         expected = list(classifier.predict([*texts, None]))
-        monkeypatch.setattr("parasift._classifier._MANY_PROBABILITIES", 1)
+        monkeypatch.setattr("parasift._fitted._MANY_PROBABILITIES", 1)
         assert list(classifier.predict([*texts, None])) == expected
         process = classifier._fitted.label_process._jvm.popen
         assert "--all-probabilities" not in process.args

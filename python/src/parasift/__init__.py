@@ -30,7 +30,7 @@ from ._errors import (
 )
 from ._options import Options
 from ._records import Site as _Site
-from ._results import Cleaned, Paragraph, Span
+from ._results import Cleaned, Paragraph, Prediction, Span
 from ._templates import Template, Templates
 from ._training import CorrectedTopic, TrainedTopic, correct_topic, learn_templates, train_topic
 
@@ -46,6 +46,7 @@ __all__ = [
     "Paragraph",
     "ParasiftError",
     "ParasiftWarning",
+    "Prediction",
     "ProcessError",
     "RecordError",
     "Span",

@@ -3,52 +3,17 @@
 import copy
 import inspect
 import os
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self
 
-from . import _arrays, _batches, _columns, _encoded_labels, _labels, _records, _saved_classes, _training
+from . import _arrays, _encoded_labels, _inputs, _labels, _saved_classes, _training
 from ._errors import not_fitted, warn
-from ._options import flags
-from ._process import Process
+from ._fitted import Fitted
+from ._results import Prediction
 
-_PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl")
-# Writing and parsing this many probabilities takes longer than starting a process that leaves them out.
-_MANY_PROBABILITIES = 400_000
-# Short texts are scored so quickly that Java would often wait for a smaller batch: 64 take a quarter longer.
-_BATCH_TEXTS = 256
-
-
-@dataclass(frozen=True)
-class _Fitted:
-    """A model, with the caller's classes and the names that they have in it."""
-
-    content: bytes
-    form: _labels.Form
-    classes: list[Any]
-    names: list[str]
-    process: Process
-    model_labels: tuple[str, ...] = ()  # pickles from before version 2.0 lack them
-    label_process: Process | None = None  # answers without all probabilities; pickles from before version 3.0 lack it
-
-    def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:
-        indices = {name: index for index, name in enumerate(self.names)}
-        is_large = _batches.count(texts) * len(self.names) >= _MANY_PROBABILITIES
-        results = _results(self.label_process if is_large and self.label_process else self.process, texts)
-        if self.form == "single":
-            return [[] if result["label"] is None else [indices[result["label"]]] for result in results]
-        return [sorted(indices[name] for name in result["labels"]) for result in results]
-
-    def probabilities(self, result: dict[str, Any]) -> list[float]:
-        if self.form == "single" and result["label"] is None:
-            return [1 / len(self.names)] * len(self.names)
-        # The model lacks a class that had no training text.
-        return [result["probabilities"].get(name, 0.0) for name in self.names]
-
-    def no_label(self) -> str | None:
-        """Returns the label of a blank text. Among strings, scikit-learn's metrics accept only a string."""
-        return "" if all(isinstance(label, str) and label for label in self.classes) else None
+_Fitted = Fitted  # pickles from before version 3.0 look for it here
 
 
 class TextClassifier:
@@ -64,13 +29,14 @@ class TextClassifier:
 
     Args:
         trainer: A trainer such as "logistic" or "liblinear(cost=3)", or a list to select from by cross-validation.
-        recipe: The features: "texts" or "words", optionally with "+vectors", or a recipe file; or a list of these.
+        recipe: The features: "texts" or "words", optionally with "+vectors", a recipe file, or a recipe itself, such
+            as "words orders=1,2; stop list=english"; or a list of these.
         vectors: A word2vec or fastText text file, or "built-in".
         compact: The number of highest-weighted features to keep.
         calibration: "none", "platt", "isotonic" or "auto".
         seed: The random seed.
-        most_probable: Whether to predict the most probable label. Otherwise, unless a trainer or recipe is given,
-            fit selects thresholds for macro F1, so that rare labels are found.
+        most_probable: Whether to predict the most probable label. Otherwise, fit selects thresholds for macro F1, so
+            that rare labels are found.
         encoder: The folder of a pretrained sentence encoder, which the model then needs for every prediction.
             It requires the environment variable PARASIFT_ENCODER_JAR.
         encoder_prefix: What the encoder expects before every text, such as "query: " for e5. By default, it is
@@ -79,6 +45,9 @@ class TextClassifier:
             built-in model, so that the saved model can clean articles.
         anyway: Whether to fit a model where fit would raise a ProcessError, because the labels look like ids or
             seem reversed, or because the fine-tuned model is clearly worse than the built-in one.
+        thresholds: For some labels, the probability from which each is predicted. Of two labels, name only one.
+        feature_columns: The names of further columns of text, categories or numbers to learn from. Every X is then a
+            table or a dict of columns, whose texts are in the column "text", or in the only other column.
 
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
@@ -88,7 +57,7 @@ class TextClassifier:
     classes_: Any
     summary_: str
 
-    _fitted: _Fitted | None = None
+    _fitted: Fitted | None = None
     # For pickles from before version 0.9.
     most_probable: bool = False
     encoder: str | os.PathLike[str] | None = None
@@ -97,6 +66,9 @@ class TextClassifier:
     drop_label: Any = None
     # For pickles from before version 2.0.
     anyway: bool = False
+    # For pickles from before version 3.0.
+    thresholds: Mapping[Any, float] | None = None
+    feature_columns: Sequence[str] | None = None
 
     def __init__(
         self,
@@ -112,6 +84,8 @@ class TextClassifier:
         encoder_prefix: str | None = None,
         drop_label: Any = None,
         anyway: bool = False,
+        thresholds: Mapping[Any, float] | None = None,
+        feature_columns: Sequence[str] | None = None,
     ) -> None:
         self.trainer = trainer
         self.recipe = recipe
@@ -124,35 +98,41 @@ class TextClassifier:
         self.encoder_prefix = encoder_prefix
         self.drop_label = drop_label
         self.anyway = anyway
+        self.thresholds = thresholds
+        self.feature_columns = feature_columns
 
-    def fit(self, X: Iterable[str | None], y: Any) -> Self:
+    def fit(self, X: Iterable[Any], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning. A missing label is an error.
 
         Args:
-            X: The texts.
+            X: The texts, or a table of them with the feature columns.
             y: One hashable label per text, one list or set of labels per text, or a 0/1 matrix with a column
                 per label. Lists of equal length that contain only 0 and 1 count as a matrix.
         """
-        texts, targets = list(_texts(X)), _labels.read(y)
-        _check_lengths(len(texts), targets)
+        inputs = _inputs.read(X, self.feature_columns)
+        records, targets = list(inputs.records()), _labels.read(y)
+        _labels.check_lengths(len(records), len(targets.rows))
         if targets.form == "single" and len(targets.classes) < 2:
             raise ValueError(f"y has the classes {targets.classes} (expected at least two)")
         if targets.form == "single" and (combined := _labels.combined(targets.classes, targets.classes)):
             warn(f"{combined!r} counts as one class; for several labels per text, pass a list for each")
         options = {name: getattr(self, name) for name in _parameters(TextClassifier)}
+        options["feature_columns"] = inputs.features
         if _encoded_labels.are_encoded(targets):
-            options["drop_label"] = _encoded_labels.drop_label(texts, targets, options)
-        model, names, summary = _training.train_classifier(texts, targets, options)
-        return self._set_model(model, targets.form, targets.classes, names, summary)
+            options = _encoded_labels.adapt(options, [record["text"] for record in records], targets)
+        trained = _training.train_classifier(records, targets, options)
+        fitted = Fitted.of(trained.model, targets.form, targets.classes, trained.names, self.encoder)
+        held_out = tuple(fitted.predictions(trained.held_out))
+        return self._set_fitted(replace(fitted, held_out=held_out), trained.output.summary)
 
-    def predict(self, X: Iterable[str | None]) -> Any:
+    def predict(self, X: Iterable[Any]) -> Any:
         """Returns the labels of each text, in the form that fit was given.
 
         A blank or missing text gets no label. In place of a single one, it has "" if the classes are strings, and
         otherwise None.
         """
         fitted = self._require_fitted()
-        rows = fitted.predicted_indices(_texts(X))
+        rows = fitted.predicted_indices(X)
         if fitted.form == "single" and all(rows):
             return _arrays.select(self.classes_, [index for [index] in rows])
         if fitted.form == "single":
@@ -161,25 +141,96 @@ class TextClassifier:
             return [[fitted.classes[index] for index in row] for row in rows]
         return _arrays.indicator(rows, len(fitted.classes))
 
-    def predict_proba(self, X: Iterable[str | None]) -> Any:
+    def predict_proba(self, X: Iterable[Any]) -> Any:
         """Returns a row per text with the probability of each class.
 
         With one label per text, a row sums to 1, and that of a blank text favours no class.
         """
         fitted = self._require_fitted()
-        rows = [fitted.probabilities(result) for result in _results(fitted.process, _texts(X))]
-        return _arrays.matrix(rows, len(fitted.names), float)
+        return _arrays.matrix(fitted.probabilities(X), len(fitted.names), float)
 
-    def score(self, X: Iterable[str | None], y: Any, sample_weight: Iterable[float] | None = None) -> float:
+    def score(self, X: Iterable[Any], y: Any, sample_weight: Iterable[float] | None = None) -> float:
         """Returns the accuracy. With several labels per text, a text counts only if all of them are correct."""
         fitted = self._require_fitted()
         targets = _labels.read(y, lists_may_be_matrix=fitted.form == "indicator")
         actual = _indices_in(fitted, targets)
-        predicted = fitted.predicted_indices(_texts(X))
-        _check_lengths(len(predicted), targets)
+        predicted = fitted.predicted_indices(X)
+        _labels.check_lengths(len(predicted), len(actual))
         weights = [1.0] * len(actual) if sample_weight is None else list(sample_weight)
         rows = zip(actual, predicted, weights, strict=True)
         return float(sum(weight for labels, guess, weight in rows if labels == set(guess)) / sum(weights))
+
+    @property
+    def held_out_(self) -> list[Prediction]:
+        """The cross-validated predictions for the texts of fit, the most confident errors first.
+
+        Those errors are often wrong labels. The list is empty for a loaded model.
+        """
+        return list(self._require_fitted().held_out)
+
+    def evaluate(self, X: Iterable[Any], y: Any) -> list[Prediction]:
+        """Returns the predictions for labelled test texts, the most confident errors first."""
+        fitted = self._require_fitted()
+        return fitted.evaluate(X, _known_indices(fitted, y))
+
+    def most_doubtful(self, X: Iterable[Any], n: int = 10) -> list[int]:
+        """Returns the positions of up to n texts that are most worth labelling next, the most doubtful first.
+
+        Blank and repeated texts are skipped, as are those that the model was trained on.
+        """
+        return self._require_fitted().most_doubtful(X, n)
+
+    def explain(self, X: Iterable[Any], label: Any = None) -> list[dict[Any, list[tuple[str, float]]]]:
+        """Returns, for each text, the terms that add up to the score of a label, the strongest first.
+
+            [{"sport": [("word:goal", 1.2), ("bias", -0.4), ...]}]
+
+        Args:
+            X: The texts. Each call starts Java, so pass them together.
+            label: The label to explain; by default, the predicted ones.
+        """
+        return self._require_fitted().explanations(X, label)
+
+    def strongest_words(self, n: int = 10) -> dict[Any, list[tuple[str, float]]]:
+        """Returns up to n words for each label, at most 50, with their effect on the training texts."""
+        return self._require_fitted().strongest_words(n)
+
+    def set_threshold(self, label: Any, probability: float) -> Self:
+        """Predicts a label from this probability on, without training again. It also updates thresholds."""
+        return self._set_thresholds(self._require_fitted().thresholded(label, probability))
+
+    def tune_threshold(
+        self,
+        X: Iterable[Any],
+        y: Any,
+        label: Any,
+        *,
+        precision: float | None = None,
+        recall: float | None = None,
+        anyway: bool = False,
+    ) -> dict[str, float]:
+        """Sets the threshold of a label so that it reaches a precision or a recall with 95% confidence.
+
+        Args:
+            X: Texts that the model was not trained on.
+            y: Their labels.
+            label: The label whose threshold is set, as by set_threshold.
+            precision: The fraction of the texts with this prediction that must have the label.
+            recall: The fraction of the texts with this label that must get it.
+            anyway: Whether to set the threshold even if the texts are too few for that confidence, or were used in
+                training. Otherwise, a ProcessError says what they support.
+
+        Returns:
+            The "threshold", with its "precision" and "recall" on these texts.
+        """
+        fitted = self._require_fitted()
+        if (precision is None) == (recall is None):
+            raise ValueError(f"precision is {precision} and recall is {recall} (expected exactly one of them)")
+        option, fraction = ("min_recall", recall) if precision is None else ("min_precision", precision)
+        target = {option: f"{fitted.name_of(label)}={fraction}", "anyway": anyway}
+        model, result = fitted.tuned(X, _known_indices(fitted, y), target)
+        self._set_thresholds(model)
+        return {key: result[key] for key in ("threshold", "precision", "recall")}
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Writes a .psm file for the command line, Java and load(). Only load() restores the types of the labels."""
@@ -206,14 +257,15 @@ class TextClassifier:
         if "encoder" in model.manifest:
             loaded.encoder = encoder or model.encoder_folder
             loaded.encoder_prefix = model.manifest.get("encoder.prefix")
-        return loaded._set_model(model, *_saved_classes.read(model), summary="")
+        fitted = Fitted.of(model, *_saved_classes.read(model), loaded.encoder)
+        loaded.thresholds = fitted.thresholds(model) or None
+        loaded.feature_columns = list(model.feature_columns) or None
+        return loaded._set_fitted(fitted, summary="")
 
     def close(self) -> None:
         """Ends the Java process. A later prediction starts a new one."""
         if self._fitted is not None:
-            self._fitted.process.close()
-            if self._fitted.label_process is not None:
-                self._fitted.label_process.close()
+            self._fitted.close()
 
     def get_params(self, deep: bool = True) -> dict[str, Any]:
         """Returns the arguments of the constructor."""
@@ -237,18 +289,19 @@ class TextClassifier:
         self._metadata_request = _score_request(self, sample_weight)  # the attribute that sklearn.clone copies
         return self
 
-    def _set_model(
-        self, model: _training.Model, form: _labels.Form, classes: list[Any], names: list[str], summary: str
-    ) -> Self:
-        arguments = (*_PREDICT, *flags({"encoder": self.encoder}))
-        process = Process((*arguments, "--all-probabilities"), model=model.content)
-        label_process = Process(arguments, model=model.content)
-        self._fitted = _Fitted(model.content, form, classes, names, process, tuple(model.labels), label_process)
-        self.classes_ = _arrays.labels(classes)
+    def _set_fitted(self, fitted: Fitted, summary: str) -> Self:
+        self._fitted = fitted
+        self.classes_ = _arrays.labels(fitted.classes)
         self.summary_ = summary
         return self
 
-    def _require_fitted(self) -> _Fitted:
+    def _set_thresholds(self, model: _training.Model) -> Self:
+        """Takes over a copy of the model that has other thresholds."""
+        self._fitted = self._require_fitted().with_model(model)
+        self.thresholds = self._fitted.thresholds(model)
+        return self
+
+    def _require_fitted(self) -> Fitted:
         if self._fitted is None:
             raise not_fitted(f"this {type(self).__name__} is not fitted yet; call fit or use load")
         return self._fitted
@@ -263,12 +316,13 @@ class TextClassifier:
             estimator_type="classifier",
             target_tags=TargetTags(required=True),
             classifier_tags=ClassifierTags(multi_label=True),
-            input_tags=InputTags(one_d_array=True, two_d_array=False, string=True, allow_nan=True),
+            input_tags=InputTags(one_d_array=True, two_d_array=bool(self.feature_columns), string=True, allow_nan=True),
         )
 
     def __repr__(self) -> str:
         defaults = _parameters(type(self))
-        changed = (f"{name}={value!r}" for name, value in self.get_params().items() if value != defaults[name])
+        params = self.get_params().items()
+        changed = (f"{name}={value!r}" for name, value in params if repr(value) != repr(defaults[name]))
         return f"{type(self).__name__}({', '.join(changed)})"
 
     def __enter__(self) -> Self:
@@ -276,11 +330,6 @@ class TextClassifier:
 
     def __exit__(self, *exception: object) -> None:
         self.close()
-
-
-def _results(process: Process, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
-    answers = _batches.answers(process, zip(texts), _records.text_line, _batches.count(texts), _BATCH_TEXTS)
-    return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
 
 
 def _parameters(estimator: type) -> dict[str, Any]:
@@ -297,21 +346,18 @@ def _score_request(estimator: object, sample_weight: bool | str | None) -> Any:
     return request
 
 
-def _texts(X: Any) -> Iterator[object]:
-    """Iterates over a column, or over a table with one column, as a ColumnTransformer returns it."""
-    if not _columns.is_matrix(X):
-        return _columns.values(X, "X")
-    if X.shape[1] != 1:
-        raise ValueError(f"X has {X.shape[1]} columns (expected one column of texts)")
-    return (text for [text] in _columns.matrix_rows(X))
+def _known_indices(fitted: Fitted, y: Any) -> list[list[int]]:
+    """Returns the labels of each text as indices of the model's classes, and refuses any other label."""
+    targets = _labels.read(y, lists_may_be_matrix=fitted.form == "indicator")
+    rows = _indices_in(fitted, targets)
+    for position, row in enumerate(rows):
+        if None in row or (fitted.form == "single" and len(row) != 1):
+            labels = ", ".join(repr(targets.classes[index]) for index in targets.rows[position]) or "no label"
+            raise ValueError(f"y has {labels} at position {position} (expected one of {fitted.classes})")
+    return [sorted(index for index in row if index is not None) for row in rows]
 
 
-def _check_lengths(texts: int, targets: _labels.Targets) -> None:
-    if texts == 0 or texts != len(targets.rows):
-        raise ValueError(f"X has {texts} texts and y has {len(targets.rows)} rows (expected equally many, and some)")
-
-
-def _indices_in(fitted: _Fitted, targets: _labels.Targets) -> list[set[int | None]]:
+def _indices_in(fitted: Fitted, targets: _labels.Targets) -> list[set[int | None]]:
     """Returns the labels of each text as indices of the model's classes, with None for an unknown label."""
     if targets.form == "indicator":
         if len(targets.classes) != len(fitted.classes):

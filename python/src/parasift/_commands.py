@@ -1,5 +1,6 @@
 """Runs a command of the jar to its end."""
 
+import contextlib
 import re
 import subprocess
 import tempfile
@@ -11,7 +12,7 @@ from . import _java
 from ._errors import warn
 
 _PROGRESS = re.compile(r"^(?: *\d+ %|start  ).*\n", re.MULTILINE)
-_FILES = re.compile(r"^(?:wrote|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
+_FILES = re.compile(r"^(?:wrote|next|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
 _SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
 
 
@@ -24,7 +25,7 @@ class Output:
 
     @property
     def summary(self) -> str:
-        """The scores, without the list of files written."""
+        """The scores, without the files written and the commands to run next."""
         return _FILES.sub("", self.stdout).rstrip()
 
     def warn_about_skipped_texts(self) -> None:
@@ -32,23 +33,34 @@ class Output:
             warn(with_positions(message))
 
 
-def run(arguments: Sequence[str], stdin: bytes = b"") -> Output:
+def run(arguments: Sequence[str], stdin: bytes | Path = b"", *, quote_stdout: bool = False) -> Output:
+    """Runs the program on the given input, or on the contents of a file."""
+    size = stdin.stat().st_size if isinstance(stdin, Path) else len(stdin)
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        command = _java.command(_java.portable(arguments, Path(folder)), input_bytes=len(stdin) or None)
-        return communicate(command, stdin)
+        command = _java.command(_java.portable(arguments, Path(folder)), input_bytes=size or None)
+        return communicate(command, stdin, quote_stdout=quote_stdout)
 
 
-def communicate(command: Sequence[str], stdin: bytes, cwd: str | None = None) -> Output:
-    """Runs a command to its end. An exception such as KeyboardInterrupt kills the process."""
-    with _java.start(command, stderr=subprocess.PIPE, cwd=cwd) as process:
+def communicate(
+    command: Sequence[str], stdin: bytes | Path, cwd: str | None = None, *, quote_stdout: bool = False
+) -> Output:
+    """Runs a command to its end. An exception such as KeyboardInterrupt kills the process.
+
+    The exception for a failure quotes standard error. With quote_stdout, it also quotes standard output.
+    """
+    with (
+        stdin.open("rb") if isinstance(stdin, Path) else contextlib.nullcontext(subprocess.PIPE) as source,
+        _java.start(command, stdin=source, stderr=subprocess.PIPE, cwd=cwd) as process,
+    ):
         try:
-            stdout, stderr = process.communicate(stdin)
+            stdout, stderr = process.communicate(None if isinstance(stdin, Path) else stdin)
         finally:
             process.kill()
             process.wait()
     output = Output(stdout.decode(errors="replace"), _PROGRESS.sub("", stderr.decode(errors="replace")))
     if process.returncode != 0:
-        raise _java.failure(process.returncode, with_positions(output.stderr or output.stdout).strip())
+        log = output.stderr + output.stdout if quote_stdout else output.stderr or output.stdout
+        raise _java.failure(process.returncode, with_positions(log).strip())
     return output
 
 

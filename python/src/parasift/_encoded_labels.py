@@ -14,7 +14,7 @@ from . import _commands, _records
 from ._errors import warn
 from ._labels import Targets
 
-_FROM_SCRATCH_OPTIONS = ("trainer", "recipe", "vectors", "encoder", "compact")
+_FROM_SCRATCH_OPTIONS = ("trainer", "recipe", "vectors", "encoder", "compact", "feature_columns")
 _SAMPLE_PER_CLASS = 100
 # From this area under the ROC curve, the built-in model recognizes a class as boilerplate.
 _CLEAR_AREA = 0.8
@@ -31,11 +31,21 @@ def are_encoded(targets: Targets) -> bool:
     )
 
 
-def drop_label(texts: Sequence[object], targets: Targets, options: Mapping[str, Any]) -> Any:
+def adapt(options: Mapping[str, Any], texts: Sequence[object], targets: Targets) -> dict[str, Any]:
+    """Returns the parameters of TextClassifier for encoded labels, or refuses those that name other labels."""
+    if named := [label for label in options["thresholds"] or () if label not in targets.classes]:
+        raise ValueError(
+            f"thresholds has the label {named[0]!r}, but scikit-learn has replaced the labels with numbers"
+            f" (expected the position of {named[0]!r} among the sorted labels, from 0)"
+        )
+    return {**options, "drop_label": _drop_label(options, texts, targets)}
+
+
+def _drop_label(options: Mapping[str, Any], texts: Sequence[object], targets: Targets) -> Any:
     """Returns the encoded class that the option drop_label stands for, or warns if that option seems to be missing."""
     named = options["drop_label"]
     if named is None:
-        may_fine_tune = all(options[name] is None for name in _FROM_SCRATCH_OPTIONS)
+        may_fine_tune = not any(options[name] for name in _FROM_SCRATCH_OPTIONS)
         # The label that selects fine-tuning, spam, is sorted after on-topic and geopolitics.
         if may_fine_tune and _boilerplate_class(texts, targets) == 1:
             warn(

@@ -35,6 +35,12 @@ def class_command(name: str, arguments: Sequence[str], options: Sequence[str] = 
     return [find_java(), *_CLIENT_OPTIONS, *options, "-cp", str(_JAR), name, *arguments]
 
 
+def model_command(name: str) -> list[str]:
+    """Returns the command line of a helper program that runs a model, which may need the user's options."""
+    options = ["--enable-native-access=ALL-UNNAMED", *_user_options(_LAUNCHER_VARIABLES)]
+    return class_command(f"org.parasift.cli.internal.client.{name}", [], options)
+
+
 def input_limit(command: Sequence[str]) -> int | None:
     """Returns the size of input from which a command needs other options, if there is one."""
     return next((int(word.removeprefix(_TUNED_BELOW)) for word in command if word.startswith(_TUNED_BELOW)), None)
@@ -68,10 +74,10 @@ def _user_options(variables: Sequence[str]) -> list[str]:
 
 
 def start(command: Sequence[str], **options: Any) -> subprocess.Popen[bytes]:
-    """Starts a command with unbuffered pipes for its input and output, and with further options of Popen."""
-    pipe = subprocess.PIPE
+    """Starts a command with unbuffered pipes for its input and output, unless options of Popen say otherwise."""
+    options = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, **options}
     try:
-        return subprocess.Popen(command, bufsize=0, stdin=pipe, stdout=pipe, env=environment(), **options)
+        return subprocess.Popen(command, bufsize=0, env=environment(), **options)
     except OSError as error:
         raise ProcessError(f"cannot start {command[0]}: {error}") from error
 

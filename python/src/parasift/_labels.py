@@ -73,6 +73,11 @@ def _of_lists(form: Form, rows: Sequence[Sequence[Any]]) -> Targets:
     return Targets(form, classes, [sorted({indices[label] for label in row}) for row in rows])
 
 
+def check_lengths(texts: int, labels: int) -> None:
+    if texts == 0 or texts != labels:
+        raise ValueError(f"X has {texts} texts and y has {labels} rows (expected equally many, and some)")
+
+
 def combined(labels: Iterable[Any], known: Collection[Any]) -> str | None:
     """Returns the first label that joins known labels with ';', as the cells of a multi-label table do."""
     for label in labels:

@@ -1,4 +1,4 @@
-"""The results of cleaning and classifying articles."""
+"""The results of cleaning and classifying."""
 
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
@@ -18,6 +18,22 @@ class Span(NamedTuple):
     end: int
     text: str
     reason: str
+
+
+class Prediction(NamedTuple):
+    """What a TextClassifier predicts for a labelled text. With several labels per text, the last three are lists.
+
+    Attributes:
+        position: The index of the text in X, from 0.
+        label: Its label in y.
+        predicted: The predicted label.
+        probability: The probability of the predicted label.
+    """
+
+    position: int
+    label: Any
+    predicted: Any
+    probability: Any
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,7 @@ import os
 import re
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +28,8 @@ class Model:
     multi_label: bool
     manifest: Mapping[str, str]
     encoder_folder: str | None = None
+    feature_columns: tuple[str, ...] = ()
+    thresholds: Mapping[str, float] = field(default_factory=dict)
 
     @staticmethod
     def read(file: str | os.PathLike[str]) -> Model:
@@ -36,14 +38,16 @@ class Model:
         description = json.loads(_commands.run(["inspect", str(path), "--json"]).stdout)
         multi_label = description.get("multiLabel", False)
         labels, manifest = description["labels"], description["manifest"]
-        return Model(content, labels, multi_label, manifest, description.get("encoderFolder"))
+        features, thresholds = tuple(description["featureColumns"]), description["thresholds"]
+        return Model(content, labels, multi_label, manifest, description.get("encoderFolder"), features, thresholds)
 
     @staticmethod
-    def of_training(file: Path, multi_label: bool) -> Model:
+    def of_training(file: Path, multi_label: bool, feature_columns: tuple[str, ...]) -> Model:
         """Describes a new model by the files that train wrote next to it, which saves starting Java again."""
         metrics = json.loads(file.with_suffix(".metrics.json").read_bytes())
         manifest = json.loads(file.with_suffix(".manifest.json").read_bytes())
-        return Model(file.read_bytes(), list(metrics["perLabel" if multi_label else "labels"]), multi_label, manifest)
+        labels = list(metrics["perLabel" if multi_label else "labels"])
+        return Model(file.read_bytes(), labels, multi_label, manifest, feature_columns=feature_columns)
 
 
 def with_manifest_entry(content: bytes, key: str, value: str) -> bytes:
@@ -247,49 +251,69 @@ def _topic_label(label: Any, position: int) -> str:
     return "on-topic" if label in (True, "on-topic") else "off-topic"
 
 
+@dataclass(frozen=True)
+class TrainedClassifier:
+    """A model, the name of each class in it, what training printed, and the lines of its held-out predictions."""
+
+    model: Model
+    names: list[str]
+    output: Output
+    held_out: bytes
+
+
 def train_classifier(
-    texts: Sequence[object], targets: _labels.Targets, options: Mapping[str, object]
-) -> tuple[Model, list[str], str]:
-    """Returns a model that keeps all classes apart, the name of each class in it, and the training summary."""
-    if (dropped := options.get("drop_label")) is not None and dropped not in targets.classes:
+    records: Sequence[Mapping[str, object]], targets: _labels.Targets, options: Mapping[str, Any]
+) -> TrainedClassifier:
+    """Trains a model that keeps all classes apart. The options are the parameters of TextClassifier."""
+    if (dropped := options["drop_label"]) is not None and dropped not in targets.classes:
         raise ValueError(f"drop_label is {dropped!r} (expected one of {targets.classes})")
+    if unknown := [label for label in options["thresholds"] or () if label not in targets.classes]:
+        raise ValueError(f"thresholds has the label {unknown[0]!r} (expected one of {targets.classes})")
     names = _labels.Names(targets.classes)
     used = {index for row in targets.rows for index in row}
     while True:
         try:
-            model, output = _train(texts, targets, names.names, options)
+            trained = _train(records, targets, names.names, options)
         except ProcessError:
             if names.alias(names.doubtful()):
                 continue
             raise
-        names.adopt(model.labels)
-        lost = sorted(index for index in used if names.names[index] not in model.labels)
+        names.adopt(trained.model.labels)
+        lost = sorted(index for index in used if names.names[index] not in trained.model.labels)
         if not names.alias(lost):
             break
-    output.warn_about_skipped_texts()
+    trained.output.warn_about_skipped_texts()
     if lost:
         warn(
             f"no text remains for the labels {[targets.classes[index] for index in lost]}, so they are never predicted"
         )
-    return model, names.names, output.summary
+    return replace(trained, names=names.names)
 
 
 def _train(
-    texts: Sequence[object], targets: _labels.Targets, names: Sequence[str], options: Mapping[str, object]
-) -> tuple[Model, Output]:
-    if (dropped := options.get("drop_label")) is not None:
-        options = {**options, "drop_label": names[targets.classes.index(dropped)]}
-    arguments = ["train", "-", "--from=jsonl", "--na-is-label", *flags(options)]
-    labels: list[object]
-    if targets.form == "single":
-        labels = [names[index] for [index] in targets.rows]
-    else:
-        labels = [[names[index] for index in row] for row in targets.rows]
+    records: Sequence[Mapping[str, object]], targets: _labels.Targets, names: list[str], options: Mapping[str, Any]
+) -> TrainedClassifier:
+    name_of = dict(zip(targets.classes, names, strict=True))
+    named = dict(options)
+    if named["drop_label"] is not None:
+        named["drop_label"] = name_of[named["drop_label"]]
+    named["threshold"] = [f"{name_of[label]}={value}" for label, value in (named.pop("thresholds") or {}).items()]
+    named["feature_column"] = features = named.pop("feature_columns")
+    arguments = ["train", "-", "--from=jsonl", "--na-is-label", *flags(named)]
+    if multi_label := targets.form != "single":
         arguments.append("--multi-label")
+    data = labelled_lines(records, targets.form, [[names[index] for index in row] for row in targets.rows])
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        file = Path(folder, "model.psm")
-        output = _commands.run([*arguments, f"--output={file}"], _examples(texts, labels))
-        return Model.of_training(file, multi_label=targets.form != "single"), output
+        file, held_out = Path(folder, "model.psm"), Path(folder, "held-out.jsonl")
+        output = _commands.run([*arguments, f"--output={file}", f"--predictions={held_out}"], data)
+        predictions = held_out.read_bytes() if held_out.exists() else b""  # there is no file if no text was held out
+        return TrainedClassifier(Model.of_training(file, multi_label, features), names, output, predictions)
+
+
+def labelled_lines(records: Iterable[Mapping[str, object]], form: _labels.Form, labels: Iterable[list[str]]) -> bytes:
+    """Returns the labelled data of a classifier."""
+    rows = zip(records, labels, strict=True)
+    return b"".join(_records.line({**record, "label": own[0] if form == "single" else own}) for record, own in rows)
 
 
 def _examples(texts: Iterable[object], labels: Iterable[object], titles: Iterable[object] | None = None) -> bytes:
