@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
@@ -33,6 +34,7 @@ import org.parasift.cli.output.TopicText;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.eval.Evaluation;
@@ -40,9 +42,11 @@ import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.eval.ScoresJson;
+import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.Report;
 import org.parasift.train.internal.text.TextTable;
@@ -130,7 +134,7 @@ public final class EvaluateCommand extends BaseCommand {
                 ? Optional.empty()
                 : evaluation.decided().map(any -> removedCharacters(classifier, evaluation));
         String mistakes = WorstMistakes.of(corpus, labels, evaluation.predictions(), isBrief());
-        Evaluation shown = isCleaner ? evaluation : withoutDecisions(evaluation);
+        Evaluation shown = isCleaner ? evaluation : asClassifier(evaluation);
         String text = heading(classifier.model(), corpus, evaluation)
                 + (isBrief()
                         ? ScoreTable.brief(shown) + mistakes + MORE
@@ -155,14 +159,24 @@ public final class EvaluateCommand extends BaseCommand {
         rows.write(console, () -> HeldOutPredictions.of(evaluation, corpus));
     }
 
-    private static Evaluation withoutDecisions(Evaluation all) {
+    /** Leaves out the decisions and the rules for boilerplate, which a label called {@code spam} brings with it. */
+    private static Evaluation asClassifier(Evaluation all) {
+        if (all.decided().isEmpty()) {
+            return all;
+        }
+        List<String> labels = all.scores().labels();
+        List<Example> rows = all.predictions().stream().map(Prediction::example).toList();
+        SortedMap<String, Scores> baselines = new TreeMap<>();
+        Baselines.mostFrequent(labels, rows)
+                .forEach((name, rule) -> baselines.put(
+                        name, Scores.of(labels, Prediction.ofRule(labels, rows, rule), 1, Intervals.NONE)));
         return new Evaluation(
                 all.scores(),
                 all.articles(),
                 all.paragraphs(),
                 all.predictions(),
                 all.leaked(),
-                all.baselines(),
+                baselines,
                 Optional.empty());
     }
 

@@ -26,6 +26,7 @@ import org.parasift.cli.command.evaluation.TuningGoal.OfLabel;
 import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -47,10 +48,9 @@ import picocli.CommandLine.Parameters;
         name = "tune",
         header = "Selects a threshold that reaches a precision or recall.",
         description = "Finds the threshold at which a label meets a target with 95%% confidence, using labelled data that"
-                + " the model was not trained on, and prints precision and recall before and after. A target without a"
-                + " label selects the drop threshold of a cleaner, and labels on whole articles select the topic"
-                + " threshold. If the data does not support the target, it reports the best target that it does"
-                + " support; -o then writes nothing and exits with 1.",
+                + " the model was not trained on. A target without a label selects the drop threshold of a cleaner,"
+                + " and labels on whole articles select the topic threshold. If the data does not support the target,"
+                + " it reports the best one that it does; -o then writes nothing and exits with 1.",
         footer = """
 
                 With 100 articles, expect up to --min-kept 0.9 to 0.95 or --min-precision 0.8; --min-kept 0.99 takes about \
@@ -171,7 +171,7 @@ public final class TuneCommand extends BaseCommand {
 
     private TuningReport tune(MultiLabelClassifier classifier, TuningGoal given) throws IOException {
         MultiLabelModel old = classifier.model();
-        OfLabel target = resolved(given.ofLabel().orElseThrow(() -> withoutLabel(old.labels())), old.labels());
+        OfLabel target = resolved(given.ofLabel().orElseThrow(() -> withoutLabel(old.labels(), "")), old.labels());
         MultiLabelCorpus corpus = columns.readMultiLabel(console, data, separator.value(), Optional.of(old.manifest()));
         EncoderMessages.encode(console, MultiLabelModelImpl.of(old).recipe(), corpus.texts());
         return search(LabelTrials.of(classifier, corpus, target.label()), target)
@@ -181,7 +181,7 @@ public final class TuneCommand extends BaseCommand {
     private TuningReport tune(TuningGoal given) throws IOException {
         Model read = model.forLabelledData().readForLearning(console);
         if (given.ofLabel().isEmpty() && read.dropLabels().isEmpty()) {
-            throw withoutLabel(read.labels());
+            throw withoutLabel(read.labels(), given.isForCleaning() ? "; for cleaning, " + DropLabels.ADVICE : "");
         }
         Corpus all = columns.readForModel(console, data, read.manifest());
         model.templateCoverage().check(all, console);
@@ -211,10 +211,10 @@ public final class TuneCommand extends BaseCommand {
                 .ofTopic(topic, threshold -> writer(old.withSubjectThreshold(threshold)));
     }
 
-    private NoModelException withoutLabel(List<String> labels) {
+    private NoModelException withoutLabel(List<String> labels, String advice) {
         return new NoModelException(model.shown() + ": the target must name a label, as in --min-precision "
                 + ShellWords.line(List.of(labels.getLast() + "=0.9")) + " or --min-recall (the model has "
-                + LabelSpelling.list(labels) + ")");
+                + LabelSpelling.list(labels) + advice + ")");
     }
 
     private OfLabel resolved(OfLabel target, List<String> labels) {

@@ -51,6 +51,11 @@ final class TuningGoal {
         }
     }
 
+    /** Returns whether the option has a meaning only for cleaning. */
+    boolean isForCleaning() {
+        return minKept != null || cost != null;
+    }
+
     /** Returns the target, if it names a label. */
     Optional<OfLabel> ofLabel() {
         if (minRecall != null) {

@@ -121,8 +121,12 @@ public final class OverwriteGuard {
     }
 
     private static boolean isInput(OptionSpec option) {
-        return List.of(option.auxiliaryTypes()).contains(Path.class)
-                || Set.of("FILE", "DIR", "RECIPE", "MODEL").contains(option.paramLabel());
+        return isPath(option) || Set.of("FILE", "DIR", "RECIPE", "MODEL").contains(option.paramLabel());
+    }
+
+    /** Returns whether an argument takes one path or several. */
+    private static boolean isPath(ArgSpec argument) {
+        return List.of(argument.auxiliaryTypes()).contains(Path.class);
     }
 
     private void addInput(ArgSpec argument, String name, List<Output> outputs, boolean listFolders) throws IOException {
@@ -139,7 +143,7 @@ public final class OverwriteGuard {
         if (Files.isRegularFile(path) && !updatesModel) {
             protect(path);
         } else if (listFolders && Files.isDirectory(path)) {
-            (argument.type() == Path.class ? dataFiles(path) : articleFiles(name)).forEach(this::protect);
+            (isPath(argument) ? dataFiles(path) : articleFiles(name)).forEach(this::protect);
         }
     }
 

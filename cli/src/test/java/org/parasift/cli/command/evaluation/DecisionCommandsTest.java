@@ -277,7 +277,7 @@ class DecisionCommandsTest {
         String labels = Files.readString(Run.SEEDS.resolve("labels.csv"));
         Run train = Run.in(root, labels, "train", "-", "-o", root.resolve("dash/m.psm"));
         assertThat(train.code()).as(train.err()).isZero();
-        assertThat(train.out()).startsWith("data      -: 5 articles, 99 paragraphs");
+        assertThat(train.out()).startsWith("data      standard input: 5 articles, 99 paragraphs");
         Run scores = Run.in(root, labels, "evaluate", "-", "-m", model, "--json", "-");
         assertThat(JSON.readTree(scores.out()).path("scored").asInt()).isEqualTo(99);
         Run page = Run.in(root, labels, "evaluate", "-", "-m", model, "--report", "-");

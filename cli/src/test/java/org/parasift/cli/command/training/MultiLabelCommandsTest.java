@@ -141,7 +141,7 @@ class MultiLabelCommandsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             clean DATA -m MODEL                             | 3 | multi-label model
-            tune DATA -m MODEL --min-kept 0.9               | 3 | multi-label model
+            tune DATA -m MODEL --min-kept 0.9               | 3 | must name a label
             classify DATA -m MODEL                          | 2 | parasift predict
             classify DATA -m MODEL --to labels --drop oil   | 2 | phrase rules
             evaluate DATA -m MODEL --report -               | 2 | --json

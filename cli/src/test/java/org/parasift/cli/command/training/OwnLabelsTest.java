@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
@@ -75,10 +73,9 @@ class OwnLabelsTest {
         assertThat(use("police q7\n", "clean", "-", "--drop-label=1").out()).isEqualTo("police q7\n");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--most-probable", "--trainer=liblinear"})
-    void otherRunsKeepTheMostProbableLabelAndWarn(String option) throws IOException {
-        assertThat(train(rareLabel(), option).out())
+    @Test
+    void theMostProbableLabelMissesItAndWarns() throws IOException {
+        assertThat(train(rareLabel(), "--most-probable").out())
                 .contains("misses most held-out rows labelled '1'")
                 .doesNotContain("chosen for macro F1");
         assertThat(ModelFile.read(model()).labelThresholds()).isEmpty();

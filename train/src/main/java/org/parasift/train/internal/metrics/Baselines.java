@@ -69,12 +69,16 @@ public enum Baselines {
             }
             return all;
         }
+        return mostFrequent(labels, rows);
+    }
+
+    /** Returns the baseline that suits any labels, by its name. */
+    public static Map<String, Function<Example, String>> mostFrequent(List<String> labels, List<Example> rows) {
         Map<String, Long> count = rows.stream().collect(Collectors.groupingBy(Example::label, Collectors.counting()));
         String most = labels.stream()
                 .max(Comparator.comparingLong(label -> count.getOrDefault(label, 0L))) // a tie goes to the first
                 .orElseThrow();
-        all.put("most frequent label", row -> most);
-        return all;
+        return Map.of("most frequent label", row -> most);
     }
 
     /** Closing quotes and brackets after the mark do not matter: {@code "Go home."} ends like a sentence. */
