@@ -24,7 +24,7 @@ public final class ComparisonText {
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         boolean isMacro = comparison.f1Name().startsWith("macro");
-        table.add(row(isMacro ? comparison.f1Name() : "spam F1", comparison.f1(), comparison.units()));
+        table.add(row(comparison.f1Name().replace("F1 of spam", "spam F1"), comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
                 "on-topic recall",
                 NumberFormats.score(loss.keptBefore()),

@@ -30,35 +30,26 @@ public final class ScoreTable {
     /** The number of lines in such a shortened table. */
     private static final int SHORTENED_LINES = 30;
 
-    private static final String HEADING = "How well each label is predicted";
+    private static final String HEADING = "How well each label is predicted (1 is perfect)\n";
+    private static final String F1 = "label F1";
 
     private ScoreTable() {}
-
-    /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
-    public static String of(Evaluation evaluation) {
-        return of(evaluation, HEADING, "label F1");
-    }
 
     /** Formats only the main metrics. Of many labels, it lists those with the lowest F1. */
     public static String brief(Evaluation evaluation) {
         Scores scores = evaluation.scores();
-        StringBuilder text = new StringBuilder(HEADING + " (1 is perfect)\n");
-        labels(text, scores, BRIEF_LABELS, "label F1");
+        StringBuilder text = new StringBuilder(HEADING);
+        labels(text, scores, BRIEF_LABELS);
         text.append(averages(scores) + "\n");
         evaluation.decided().ifPresent(decided -> text.append(removals(evaluation, decided)));
         return text.toString();
     }
 
-    /** Formats the same for predictions whose labels say what cleaning removes. */
-    static String ofRemovals(Evaluation evaluation) {
-        return of(
-                evaluation, "How well cleaning follows each label; in all tables, predicted spam means removed", "F1");
-    }
-
-    private static String of(Evaluation evaluation, String heading, String f1) {
-        StringBuilder text = new StringBuilder(heading + " (1 is perfect)\n");
+    /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
+    public static String of(Evaluation evaluation) {
+        StringBuilder text = new StringBuilder(HEADING);
         Scores scores = evaluation.scores();
-        labels(text, scores, scores.labels().size() > MAX_LISTED_LABELS ? SHORTENED_LINES : MAX_LISTED_LABELS, f1);
+        labels(text, scores, scores.labels().size() > MAX_LISTED_LABELS ? SHORTENED_LINES : MAX_LISTED_LABELS);
         boolean ofSpam = scores.labels().size() == 2 && scores.labels().contains("spam");
         text.append(averages(scores)
                 + (ofSpam ? "\naverage precision " : "\nmacro average precision ")
@@ -81,18 +72,18 @@ public final class ScoreTable {
             text.append('\n');
         }
         evaluation.decided().ifPresent(decided -> decisions(text, evaluation, decided));
-        baselines(text, evaluation, f1);
+        baselines(text, evaluation);
         return text.toString();
     }
 
     /** Lists at most {@code limit} labels, those with the lowest F1. */
-    private static void labels(StringBuilder text, Scores scores, int limit, String f1) {
+    private static void labels(StringBuilder text, Scores scores, int limit) {
         Set<String> listed = scores.perLabel().entrySet().stream()
                 .sorted(Comparator.comparingDouble(label -> label.getValue().f1()))
                 .limit(limit)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        LabelTable table = new LabelTable(f1, "rows");
+        LabelTable table = new LabelTable(F1, "rows");
         scores.perLabel().forEach((label, of) -> {
             if (listed.contains(label)) {
                 table.add(label, of.precision(), of.recall(), of.f1(), of.support());
@@ -186,13 +177,13 @@ public final class ScoreTable {
                 + ", fraction to review " + NumberFormats.score(counts.reviewedShare()) + "\n";
     }
 
-    private static void baselines(StringBuilder text, Evaluation evaluation, String f1) {
+    private static void baselines(StringBuilder text, Evaluation evaluation) {
         text.append("How the model compares with rule-based baselines\n");
         List<List<String>> rows = new ArrayList<>();
         List<String> labels = evaluation.scores().labels();
         List<String> head = new ArrayList<>(List.of("classifier", "accuracy", "macro F1"));
         if (labels.size() == 2) {
-            labels.forEach(label -> head.add(f1 + ": " + label));
+            labels.forEach(label -> head.add(F1 + ": " + label));
         }
         rows.add(head);
         rows.add(row("this model", evaluation.scores()));

@@ -58,9 +58,9 @@ import picocli.CommandLine.Parameters;
 
                 Examples:
                   parasift tune test.csv -m my.psm --min-recall sport=0.9 -o tuned.psm
-                  parasift tune -m my.psm --threshold sport=0.8 -o tuned.psm
                   parasift tune fresh.csv -m articles.psm --min-kept 0.9 -o careful.psm
                   parasift tune relevance.csv --min-recall on-topic=0.95 -o careful.psm
+                  parasift tune -m my.psm --threshold sport=0.8 -o tuned.psm
                   parasift tune fresh.csv --min-precision 0.8
                   parasift tune fresh.csv --cost fp=20,fn=1 -o cheap.psm
                   parasift tune - --min-kept 0.95 --by article --json - < fresh.csv""")
