@@ -148,9 +148,9 @@ class OwnLabelsTest {
         assertThat(train(table, "-m", "built-in").out())
                 .contains(
                         "chosen    fine-tuned",
-                        "\nfrom scratch ",
-                        "held-out texts, compared with built-in",
-                        "label F1  spam F1  on-topic recall",
+                        ", from scratch 0.",
+                        "compared with built-in",
+                        "\ncleaning  spam F1 0.",
                         "Tribuo's LibLinear")
                 .doesNotContain("clearly worse");
         assertThat(ModelFile.read(model()).manifest())

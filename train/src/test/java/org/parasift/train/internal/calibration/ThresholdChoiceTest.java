@@ -87,14 +87,16 @@ class ThresholdChoiceTest {
 
         ExponentCounts counts = new ExponentCounts(rows, SimulatedPredictions.labels(12), candidates);
 
-        for (int row = 0; row < rows.size(); row++) {
-            double[] probabilities = rows.get(row).probabilities().stream()
-                    .mapToDouble(Double::doubleValue)
-                    .toArray();
-            for (int step = 0; step < candidates.size(); step++) {
-                assertThat(counts.selected(row, step))
-                        .isEqualTo(candidates.get(step).select(probabilities));
+        for (int step = 0; step < candidates.size(); step++) {
+            int[] actualOrPredicted = new int[12];
+            for (Prediction row : rows) {
+                double[] probabilities = row.probabilities().stream()
+                        .mapToDouble(Double::doubleValue)
+                        .toArray();
+                actualOrPredicted[SimulatedPredictions.labels(12).indexOf(row.example().label())]++;
+                actualOrPredicted[candidates.get(step).select(probabilities)]++;
             }
+            assertThat(counts.actualOrPredicted[step]).isEqualTo(actualOrPredicted);
         }
     }
 
