@@ -142,8 +142,9 @@ def test_feature_columns_decide_between_equal_texts(y, tmp_path):
 
 
 def test_feature_columns_work_in_model_selection():
-    classifier = quick(feature_columns=["plan", "amount"])
-    assert cross_val_score(classifier, TICKETS, TICKETS["label"], cv=2, error_score="raise").min() > 0.7
+    table = TICKETS.rename(columns={"plan": "article", "amount": "sure"})  # names that the command line reads too
+    classifier = quick(feature_columns=["article", "sure"])
+    assert cross_val_score(classifier, table, TICKETS["label"], cv=2, error_score="raise").min() > 0.7
 
 
 @pytest.mark.parametrize(

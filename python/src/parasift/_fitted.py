@@ -13,12 +13,11 @@ from . import _batches, _commands, _inputs, _java, _labels, _records
 from ._options import flags
 from ._process import Process
 from ._results import Prediction
-from ._training import Model, labelled_lines
+from ._training import LABELLED_INPUT, Model, labelled_lines
 
 type Terms = list[tuple[str, float]]
 
 _PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl")
-_LABELLED = ("-", "--from=jsonl", "--na-is-label")
 # Writing and parsing this many probabilities takes longer than starting a process that leaves them out.
 _MANY_PROBABILITIES = 400_000
 # Short texts are scored so quickly that Java would often wait for a smaller batch: 64 take a quarter longer.
@@ -115,7 +114,7 @@ class Fitted:
         """Returns the predictions for texts, given the indices of their classes."""
         with self._file() as model:
             file = model.with_name("predictions.jsonl")
-            arguments = ["evaluate", *_LABELLED, *self._options(model), f"--predictions={file}"]
+            arguments = ["evaluate", *LABELLED_INPUT, *self._options(model), f"--predictions={file}"]
             _commands.run(arguments, self._labelled(X, labels)).warn_about_skipped_texts()
             return list(self.predictions(file.read_bytes()))
 
@@ -149,7 +148,7 @@ class Fitted:
         with self._file() as model:
             changed, metrics = model.with_name("changed.psm"), model.with_name("metrics.json")
             options = [*self._options(model), *flags({**target, "output": changed, "json": metrics})]
-            output = _commands.run(["tune", *_LABELLED, *options], self._labelled(X, labels), quote_stdout=True)
+            output = _commands.run(["tune", *LABELLED_INPUT, *options], self._labelled(X, labels), quote_stdout=True)
             output.warn_about_skipped_texts()
             return Model.read(changed), json.loads(metrics.read_bytes())
 

@@ -16,6 +16,8 @@ from ._options import flags
 from ._templates import Templates
 
 _WHOLE_TEXTS = "--article-column="  # texts with the same title or URL are still separate articles
+# A feature column that is called article or sure has no special meaning.
+LABELLED_INPUT = ("-", "--from=jsonl", "--na-is-label", _WHOLE_TEXTS, "--sure-column=")
 _WARNING = re.compile(r"^parasift: (.*)", re.MULTILINE)
 
 
@@ -299,7 +301,7 @@ def _train(
         named["drop_label"] = name_of[named["drop_label"]]
     named["threshold"] = [f"{name_of[label]}={value}" for label, value in (named.pop("thresholds") or {}).items()]
     named["feature_column"] = features = named.pop("feature_columns")
-    arguments = ["train", "-", "--from=jsonl", "--na-is-label", *flags(named)]
+    arguments = ["train", *LABELLED_INPUT, *flags(named)]
     if multi_label := targets.form != "single":
         arguments.append("--multi-label")
     data = labelled_lines(records, targets.form, [[names[index] for index in row] for row in targets.rows])

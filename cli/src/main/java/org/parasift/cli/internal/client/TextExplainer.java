@@ -17,6 +17,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * Explains texts for the Python package. It reads a line of JSON with settings, and then answers a line for each text:
@@ -68,7 +69,7 @@ sealed interface TextExplainer {
             columns.put(cell.getKey(), cell.getValue().asText());
         }
         Map<String, List<Reason>> terms = new LinkedHashMap<>();
-        if (text.isBlank()) {
+        if (ParagraphSplitter.trim(text).isEmpty()) {
             return terms;
         }
         for (String label : requested == null ? labels(text, columns) : List.of(requested)) {
