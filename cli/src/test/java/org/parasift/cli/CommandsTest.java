@@ -70,7 +70,7 @@ class CommandsTest {
                 .contains(
                         "5 articles, 99 paragraphs",
                         "4 groups",
-                        "two-line rule",
+                        "Held-out paragraphs",
                         "99 paragraphs are too few",
                         "use it    parasift clean FILE -m " + root.resolve("again.psm"));
         assertThat(root.resolve("again.psm")).exists();

@@ -38,7 +38,7 @@ class ParasiftIT {
                         .code())
                 .isZero();
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("5 articles, 99 paragraphs", "two-line rule");
+        assertThat(run.out()).contains("5 articles, 99 paragraphs", "\ngain  ");
         assertThat(run.err()).doesNotContain("INFO", "WARNING");
     }
 

@@ -97,7 +97,7 @@ final class JoinedFiles {
     }
 
     /**
-     * Finds the rows whose text has only other labels in the last file that has it, and reports them.
+     * Finds the rows whose text has only other labels in the last file that has it, and reports them and any repeated rows.
      *
      * @param labelOf the label of a row, by its position in {@link Corpus#counted()}
      * @return the positions of those rows
@@ -113,14 +113,18 @@ final class JoinedFiles {
         }
         Set<Integer> overruled = new HashSet<>();
         for (int i = 0; i < rows.size(); i++) {
-            Map<String, Example> byLabel = latest.getOrDefault(Passage.of(rows.get(i)), Map.of());
-            if (!byLabel.containsKey(labelOf.apply(i))) {
+            Example row = rows.get(i);
+            Map<String, Example> byLabel = latest.getOrDefault(Passage.of(row), Map.of());
+            Example agreeing = byLabel.get(labelOf.apply(i));
+            if (agreeing == null) {
                 Map.Entry<String, Example> later = byLabel.entrySet().iterator().next();
                 notices.add(
                         "a later file has another label for the same text, which replaces this one",
-                        corpus.placeOf(rows.get(i)) + " (" + quote(labelOf.apply(i)) + ", but " + quote(later.getKey())
-                                + " in " + corpus.placeOf(later.getValue()) + ")");
+                        corpus.placeOf(row) + " (" + quote(labelOf.apply(i)) + ", but " + quote(later.getKey()) + " in "
+                                + corpus.placeOf(later.getValue()) + ")");
                 overruled.add(i);
+            } else if (!corpus.fileOf(agreeing).equals(corpus.fileOf(row))) {
+                notices.add("a later file repeats this text and label; both rows are used", corpus.placeOf(row));
             }
         }
         return overruled;

@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.MultiLabelModel;
-import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.cli.output.TrainingText;
+import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.features.internal.family.CharGrams;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
@@ -120,15 +121,18 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
                 .filter(any -> !ofRemovals && ModelImpl.of(model).isCleaner())
                 .map(decided -> cleaning(decided, Predictions.removedLabel(evaluation, decided), model));
         String f1 = cleaning.isPresent() ? "label F1" : "F1";
-        screen.table(LabelRows.of(evaluation.scores(), f1, label -> words(model.strongestWords(label)))::lines);
+        Function<String, List<String>> words = label -> words(ModelImpl.of(model).strongestTerms(label));
+        screen.table(LabelRows.of(evaluation.scores(), f1, words)::lines);
         examples.addTo(screen, evaluation);
         screen.add("cleaning", cleaning.stream().toList());
     }
 
-    /** Skips the words with a comma, which separates them on the screen. */
-    private static List<String> words(List<WordEffect> effects) {
-        return effects.stream()
-                .map(WordEffect::word)
+    /** Selects the words and the values of feature columns. It skips those with a comma, which separates them on the screen. */
+    private static List<String> words(List<Term> terms) {
+        return terms.stream()
+                .flatMap(term -> term.name().startsWith(FeatureColumn.PREFIX)
+                        ? Stream.of(term.name().substring(FeatureColumn.PREFIX.length()))
+                        : term.words().stream())
                 .filter(word -> !word.contains(","))
                 .toList();
     }
@@ -210,11 +214,11 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
     }
 
     private void multiLabel(Screen screen, Outcome.MultiLabel run) {
-        MultiLabelModel model = run.classifier().model();
-        Recipe recipe = MultiLabelModelImpl.of(model).recipe();
+        MultiLabelModelImpl model = MultiLabelModelImpl.of(run.classifier().model());
+        Recipe recipe = model.recipe();
         screen.detail("columns", DataLines.columns(recipe))
                 .add("held out", DataLines.heldOut(run.split()))
-                .table(LabelRows.of(run.scores(), label -> words(model.strongestWords(label)))::lines)
+                .table(LabelRows.of(run.scores(), label -> words(model.strongestTerms(label)))::lines)
                 .add("gain", GainText.ofMultiLabel(run.scores()))
                 .add("threshold", MultiLabelText.rule(model));
         settings(screen, run.chosen().candidate(), run.tried().size(), TrainerName.of(model.manifest()));

@@ -68,6 +68,15 @@ class SeveralFilesTest {
     }
 
     @Test
+    void repeatedRowIsUsedTwiceWithAWarning() throws IOException {
+        Corpus corpus = read(SECTIONS, write("again.csv", "label,text\nbusiness," + RATES + "\n"));
+
+        assertThat(corpus.counted()).filteredOn(row -> row.text().equals(RATES)).hasSize(2);
+        assertThat(corpus.warnings())
+                .containsExactly(SECTIONS + ":3: a later file repeats this text and label; both rows are used");
+    }
+
+    @Test
     void laterLabelsReplaceAllEarlierOnesOfAText() throws IOException {
         Path fixes = write("fixes.jsonl", "{\"text\": \"" + RATES + "\", \"label\": [\"Farming\", \"economy\"]}\n");
         MultiLabelCorpus first = MultiLabelCorpus.read(TAGS);

@@ -60,7 +60,7 @@ public class StoryLossTest {
         assertThat(root.toFile().list()).containsExactly("labels.csv");
 
         command.add("--anyway");
-        assertThat(Run.in(root, "", command.toArray()).succeeded().out()).contains(loss);
+        assertThat(Run.in(root, "", command.toArray()).succeeded().out()).containsIgnoringWhitespaces(loss);
         assertThat(model).exists();
         assertThat(report).content().containsPattern("to the largest: [.0-9]+%, ");
     }

@@ -120,6 +120,23 @@ class TrainScreenTest {
     }
 
     @Test
+    void featureColumnsAreNamedAndRankedWithTheWords() throws IOException {
+        String rows = Files.readString(SECTIONS).replaceAll("(?m)^(\\w)(\\w+),", "$1$2,$2,");
+        Path table = Files.writeString(root.resolve("desks.csv"), rows.replaceFirst(".*", "label,desk,text"));
+
+        assertThat(screen(table, "--feature-column=desk"))
+                .contains("\ncolumns   desk (categories)\n")
+                .containsPattern("\nsport .*desk=port");
+    }
+
+    @Test
+    void recipeMayBeGivenOnTheCommandLine() {
+        assertThat(screen(SECTIONS, "--recipe=words orders=1,2; stop list=english"))
+                .contains("\nrecipe    words orders=1,2; stop list=english\n")
+                .doesNotContainPattern("\nsport .*\\bthe\\b");
+    }
+
+    @Test
     void tribuoModelIsNotOfferedToACommand() {
         Path config = Run.PROJECT.resolve("train/configs/sgd.xml");
         String screen = Run.in(root, "", "train", SECTIONS, "--trainer-config", config, "-o", root.resolve("m.tribuo"))
