@@ -210,6 +210,15 @@ class LabelThresholdsTest {
     }
 
     @Test
+    void aModelInTribuosFormatIsScoredWithTheThresholdsInItsManifest() throws IOException {
+        Path config = Run.PROJECT.resolve("train/configs/random-forest.xml");
+        Run run = Run.in(root, "", "train", file("two-train.csv"), "--trainer-config", config, "-o", file("forest.psm"));
+
+        assertThat(run.succeeded().out() + run.err()).contains("Without them, macro F1 is");
+        assertThat(Files.readString(file("forest.tribuo.manifest.json"))).contains("labelThresholds.relative.red");
+    }
+
+    @Test
     void namingTheDefaultsGivesTheDefaultScores() throws IOException {
         String trainer = "--trainer=liblinear(loss=svm,cost=0.3,eps=0.6)";
         Run.in(root, "", "train", file("two-train.csv"), trainer, "--recipe=texts+vectors", "-o", file("same.psm"))
