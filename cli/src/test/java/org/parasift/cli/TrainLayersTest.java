@@ -25,14 +25,16 @@ class TrainLayersTest {
             // Labelled data.
             ".internal.wording .internal.text .corpus .internal.data",
             // Evaluation.
-            ".internal.metrics .eval .internal.eval",
+            ".internal.metrics .internal.doubt .eval .internal.eval",
             // Fitting one model.
             ".internal.solver .internal.tribuo .fit .tribuo .internal.fit .internal.settings",
             // A training run.
             ".internal.tuning .internal.finetune .internal.calibration .internal.options .internal.result",
             ".internal.scratch .internal.route .internal.summary",
-            // The entry point.
-            "",
+            // Thresholds for a precision or recall.
+ ".internal.threshold",
+ // The entry points.
+ "",
             // The work of single commands, which the entry point must not use.
             ".internal.adapt .internal.topic .internal.markup .internal.html .internal.report");
 

@@ -112,7 +112,7 @@ public record Competitor(
      * @param trainer a trainer for the recipe {@code texts}, or empty for the default options
      */
     public static Competitor parasift(Path launcher, Optional<String> trainer, int threads) {
-        List<String> method = trainer.map(name -> List.of("--recipe", "texts", "--trainer", name))
+        List<String> method = trainer.map(name -> List.of("--recipe", "texts", "--trainer", name, "--most-probable"))
                 .orElse(List.of());
 
         String program = launcher.toString();

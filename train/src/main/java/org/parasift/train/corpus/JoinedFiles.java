@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -34,7 +34,7 @@ final class JoinedFiles {
         requireCompatible(parts);
         List<Article> articles = new ArrayList<>();
         List<Example> rows = new ArrayList<>();
-        SortedMap<String, String> hashes = new TreeMap<>();
+        NavigableMap<String, String> hashes = new TreeMap<>();
         Set<String> ids = new HashSet<>();
         for (Corpus part : parts) {
             Map<String, Article> renamed = HashMap.newHashMap(part.articles().size());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What {@code tune} has found.
+ * The result of a search for a threshold.
  *
  * @param text the summary, without the line on what is written
  * @param tuned writes the tuned model; empty if no threshold meets the target

@@ -93,7 +93,7 @@ final class HeldOutExamples {
         }
         withSign(why.reasons(), why.label().equals(row.label()) ? 1 : -1)
                 .forEach(reason -> reasons.add(Wording.of(reason)));
-        return reasons;
+ return List.copyOf(reasons);
     }
 
     /** Returns the reasons whose contribution has a sign, strongest first and without the bias. */

@@ -66,7 +66,7 @@ class MostDoubtfulTest {
                 .out()
                 .lines()
                 .skip(1)
-                .map(line -> line.split(",")[index])
+                .map(line -> line.split(",", -1)[index])
                 .toList();
     }
 

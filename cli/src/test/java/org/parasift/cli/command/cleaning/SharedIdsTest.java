@@ -139,8 +139,7 @@ class SharedIdsTest {
 
     @Test
     void aSecondRunInPlaceDoesNotTakeItsResultsForOtherRecords() throws IOException {
-        Path folder = write("in/all.jsonl", line("x", TALKS) + line("y", TALKS) + line("x", TALKS))
-                .getParent();
+        Path folder = write("in/all.jsonl", line("x", TALKS) + line("y", TALKS) + line("x", TALKS)).resolveSibling(".").normalize();
         clean(folder, "--out-dir", folder);
         clean(folder, "--out-dir", folder);
         assertThat(names(folder)).containsExactly("all.jsonl", "x.json", "x_all_3.json", "y.json");

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongToDoubleFunction;
@@ -108,7 +107,7 @@ public final class TextTerms {
                 .orElse(List.of());
         for (FeatureColumn column : columns) {
             String rank = FeatureColumn.PREFIX + column.name();
-            SortedMap<String, Double> knots = new TreeMap<>();
+            Map<String, Double> knots = new TreeMap<>();
             column.features(cells.getOrDefault(column.name(), ""), knots::put);
             knots.keySet().removeIf(name -> !name.startsWith(rank + "~"));
             if (!knots.isEmpty()) {

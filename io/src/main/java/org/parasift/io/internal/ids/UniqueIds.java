@@ -46,7 +46,8 @@ public final class UniqueIds {
         if (shared.contains(own)) {
             return Optional.of(new QualifiedId(own, position, inFolders.add(folder + '\0' + own)));
         }
-        boolean isRepeated = seen.size() < capacity || isListed.test(own) ? !seen.add(own) : seen.contains(own);
+        boolean remembers = seen.size() < capacity || isListed.test(own);
+ boolean isRepeated = remembers ? !seen.add(own) : seen.contains(own);
         return isRepeated ? Optional.of(new QualifiedId(own, position, false)) : Optional.empty();
     }
 }

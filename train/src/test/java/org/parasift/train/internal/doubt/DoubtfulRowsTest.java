@@ -47,7 +47,7 @@ class DoubtfulRowsTest {
     void aTextWithOtherFeaturesIsNoRepetition() {
         DoubtfulRows<String> selection = new DoubtfulRows<>(Map.of(), List.of("desk"), 5);
         for (String row : List.of("sport 1", "world 2", "sport 3")) {
-            ArticleInput input = text("A draw").withColumns(() -> Map.of("desk", row.split(" ")[0], "id", row));
+            ArticleInput input = text("A draw").withColumns(() -> Map.of("desk", row.split(" ", -1)[0], "id", row));
             selection.offer(row, input, 1);
         }
         assertThat(selection.rows()).containsExactly("sport 1", "world 2");
