@@ -1,6 +1,6 @@
 package org.parasift.classify;
-import java.util.Map;
 
+import java.util.Map;
 import org.parasift.text.Article;
 
 /**

@@ -1,9 +1,9 @@
 package org.parasift.classify;
-import java.util.Map;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.classifier.ArticleClassifier;

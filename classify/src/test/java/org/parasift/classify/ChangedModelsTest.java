@@ -159,7 +159,9 @@ class ChangedModelsTest {
                                 random.doubles(model.labels().size(), 0.1, 0.9)
                                         .boxed()
                                         .toList())),
-                new Change("withThreshold", model -> model.withThreshold(model.labels().getFirst(), p)),
+                new Change(
+                        "withThreshold",
+                        model -> model.withThreshold(model.labels().getFirst(), p)),
                 new Change(
                         "withStrongestTerms",
                         m -> ModelImpl.of(m)

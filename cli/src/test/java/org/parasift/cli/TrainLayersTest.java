@@ -32,9 +32,9 @@ class TrainLayersTest {
             ".internal.tuning .internal.finetune .internal.calibration .internal.options .internal.result",
             ".internal.scratch .internal.route .internal.summary",
             // Thresholds for a precision or recall.
- ".internal.threshold",
- // The entry points.
- "",
+            ".internal.threshold",
+            // The entry points.
+            "",
             // The work of single commands, which the entry point must not use.
             ".internal.adapt .internal.topic .internal.markup .internal.html .internal.report");
 

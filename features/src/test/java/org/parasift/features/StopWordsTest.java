@@ -47,7 +47,8 @@ class StopWordsTest {
     void aStopWordThatCouldNeverMatchIsRefused() {
         assertThatThrownBy(() -> FeatureRecipe.parse("words; stop words=e-mail"))
                 .hasMessage("stop word 'e-mail' (expected one token, but the tokenizer finds [e, mail])");
-        assertThat(FeatureRecipe.parse("tokens hyphen; words; stop words=e-mail").text())
+        assertThat(FeatureRecipe.parse("tokens hyphen; words; stop words=e-mail")
+                        .text())
                 .contains("stop words=e-mail");
         assertThatThrownBy(() -> FeatureRecipe.parse("words; stop")).hasMessageContaining("no stop words");
         assertThatThrownBy(() -> FeatureRecipe.parse("stop words=a")).hasMessageContaining("no feature family");

@@ -209,8 +209,8 @@ public final class Training {
      * @throws IllegalArgumentException if a label is not in the data, or none would be kept
      */
     public Training dropLabels(String... labels) {
-        labelOptions = labelOptions.withDropLabels(
-                LabelOptions.resolve("dropLabels", List.of(labels), data.corpus().labels()));
+        labelOptions = labelOptions.withDropLabels(LabelOptions.resolve(
+                "dropLabels", List.of(labels), data.corpus().labels()));
         options.labels(labelOptions);
         return this;
     }

@@ -48,7 +48,8 @@ public record LabelValue(String label, double value) {
 
     private static String requireLabel(String value, String advice) {
         if (value.lastIndexOf('=') < 1) {
-            throw new TypeConversionException("'" + value + "' (expected LABEL=NUMBER, such as sport=0.8" + advice + ")");
+            throw new TypeConversionException(
+                    "'" + value + "' (expected LABEL=NUMBER, such as sport=0.8" + advice + ")");
         }
         return value;
     }

@@ -65,7 +65,15 @@ public final class LabelTuningText {
         TextTable.append(
                 text,
                 List.of(
-                        List.of(trial.label(), "threshold", "precision", "recall", "F1", "predicted", "wrong", "missed"),
+                        List.of(
+                                trial.label(),
+                                "threshold",
+                                "precision",
+                                "recall",
+                                "F1",
+                                "predicted",
+                                "wrong",
+                                "missed"),
                         row("before", own.isPresent() ? NumberFormats.score(own.getAsDouble()) : "-", trial.current()),
                         row("after", NumberFormats.plain(result.threshold()), result.counts())));
         return text.toString();
@@ -89,14 +97,16 @@ public final class LabelTuningText {
             return "no guarantee: the model was trained on this data";
         }
         Tuning.Units units = result.units();
-        String available = NumberFormats.count(units.all(), units.name().equals("text") ? "distinct text" : units.name());
+        String available =
+                NumberFormats.count(units.all(), units.name().equals("text") ? "distinct text" : units.name());
         if (!(result.target() instanceof AtLeast(Metric metric, double share))) {
             return result.isSupported()
                     ? "supported: cheaper than keeping every article in cross-validation (an estimate, not a guarantee)"
                     : "NOT SUPPORTED: not significantly cheaper than keeping every article on " + available;
         }
         if (result.isSupported()) {
-            boolean isGrouped = units.all() < trial.test().rows().size() && !units.name().equals("text");
+            boolean isGrouped =
+                    units.all() < trial.test().rows().size() && !units.name().equals("text");
             return "supported: on new data of this kind, the " + (isGrouped ? "mean " : "") + metric
                     + (isGrouped ? " per " + units.name() : "") + " is at least " + percent(share)
                     + " with 95% confidence";

@@ -44,7 +44,8 @@ public final class TopicText {
         }
         List<List<String>> rows = new ArrayList<>(List.of(List.of("--topic-threshold", LOST, KEPT)));
         counts.forEach((threshold, at) -> rows.add(List.of(
-                NumberFormats.plain(threshold) + (notes.containsKey(threshold) ? " (" + notes.get(threshold) + ")" : ""),
+                NumberFormats.plain(threshold)
+                        + (notes.containsKey(threshold) ? " (" + notes.get(threshold) + ")" : ""),
                 share(at.falseNegatives(), at.positives()),
                 share(at.falsePositives(), at.negatives()))));
         StringBuilder text = new StringBuilder("\nWhat clean does with the articles at each threshold\n");

@@ -39,7 +39,11 @@ class NewFormatTest {
     static void addTheFormat() throws IOException {
         String page = Files.readString(Run.PROJECT.resolve("docs/internals/extending.md"));
         List<String> arguments = new ArrayList<>(List.of(
-                "-proc:none", "-encoding", "UTF-8", "-d", folder.resolve("classes").toString()));
+                "-proc:none",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                folder.resolve("classes").toString()));
         arguments.add(write("ColonRows.java", block(page, "java")));
         for (String change : block(page, "diff").split("(?m)^(?=@@ )", -1)) {
             arguments.add(apply(change));
@@ -65,7 +69,8 @@ class NewFormatTest {
     @Test
     void aModelIsTrainedOnItAndPredictsIt() throws Exception {
         String rows = IntStream.range(0, 10)
-                .mapToObj(i -> "sport :: the team scored goal " + i + "\nworld :: the minister signed treaty " + i + "\n")
+                .mapToObj(
+                        i -> "sport :: the team scored goal " + i + "\nworld :: the minister signed treaty " + i + "\n")
                 .collect(Collectors.joining());
         String model = folder.resolve("topics.psm").toString();
         parasift("train", write("topics.colons", "label :: text\n" + rows), "-o", model);

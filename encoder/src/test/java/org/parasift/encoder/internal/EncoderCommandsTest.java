@@ -63,7 +63,8 @@ class EncoderCommandsTest {
     void trainingComparesTheCandidatesAndTheModelLabelsUnseenWords() throws IOException {
         assertThat(run(table(), "train", "-", "--encoder", encoder, "-o", model).output())
                 .contains("\nchosen    among ", "0 texts truncated");
-        assertThat(String.join("\n", ParagraphClassifier.load(model).model().manifest().values()))
+        assertThat(String.join(
+                        "\n", ParagraphClassifier.load(model).model().manifest().values()))
                 .contains("recipe encoder\n", "+encoder\n", "recipe texts+vectors\n", "org.tribuo.");
         assertThat(predict().output()).isEqualTo("1\n2\n3\n");
         assertThat(ParagraphClassifier.load(model).classifyText("merger").label())

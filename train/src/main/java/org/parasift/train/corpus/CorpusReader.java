@@ -242,7 +242,9 @@ public final class CorpusReader {
         Map<String, Example> firstByText = HashMap.newHashMap(rows.size());
         for (Example row : rows) {
             Example first = firstByText.putIfAbsent(row.text(), row);
-            if (first != null && !first.label().equals(row.label()) && first.metadata().columns().equals(row.metadata().columns())) {
+            if (first != null
+                    && !first.label().equals(row.label())
+                    && first.metadata().columns().equals(row.metadata().columns())) {
                 String labels = quote(row.label()) + " but " + quote(first.label());
                 String place = row.line() > 0
                         ? file + ":" + row.line() + " (" + labels + " in line " + first.line() + ")"

@@ -1,4 +1,5 @@
 package org.parasift.train.corpus;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -15,7 +16,14 @@ import java.util.List;
  * @param features the further columns that a model learns from; see {@link #withFeatures}
  */
 public record CsvColumns(
-        String article, String paragraph, String label, String text, String kind, String sure, String site, List<String> features) {
+        String article,
+        String paragraph,
+        String label,
+        String text,
+        String kind,
+        String sure,
+        String site,
+        List<String> features) {
     /** The default names, which are those of the components. */
     public static final CsvColumns USUAL =
             new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "site");

@@ -47,9 +47,16 @@ public record Example(
      * @param written the text as the file has it if reading converted its HTML or trimmed its cell, and otherwise an
      *     empty string
      * @param columns the cells of the {@linkplain CsvColumns#features() feature columns}, by name
- */
- public record Metadata(
-            String title, String site, boolean accepted, String group, String id, String file, String written, Map<String, String> columns) {
+     */
+    public record Metadata(
+            String title,
+            String site,
+            boolean accepted,
+            String group,
+            String id,
+            String file,
+            String written,
+            Map<String, String> columns) {
         /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
@@ -93,7 +100,9 @@ public record Example(
          * @return the copy
          */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, group, id, file, written, columns);
+            return isAccepted == accepted
+                    ? this
+                    : new Metadata(title, site, isAccepted, group, id, file, written, columns);
         }
 
         /** Returns a copy for a row of another file or group. */
@@ -160,7 +169,10 @@ public record Example(
 
     /** {@return the article with its site, title and feature columns, as cleaning passes them to a classifier} */
     public ArticleInput input() {
-        return ArticleContext.of(article).withSite(templateSiteSupplier()).withTitle(metadata::title).withColumns(metadata::columns);
+        return ArticleContext.of(article)
+                .withSite(templateSiteSupplier())
+                .withTitle(metadata::title)
+                .withColumns(metadata::columns);
     }
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */

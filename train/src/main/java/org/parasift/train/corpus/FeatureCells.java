@@ -67,7 +67,12 @@ final class FeatureCells {
                         "no feature column " + quote(name),
                         present.isEmpty()
                                 ? "a table or JSON with named columns"
-                                : "it among the columns " + String.join(", ", present.stream().map(own -> quote(own)).toList()));
+                                : "it among the columns "
+                                        + String.join(
+                                                ", ",
+                                                present.stream()
+                                                        .map(own -> quote(own))
+                                                        .toList()));
             }
             if (!unlikeLabel.contains(name)) {
                 throw new MalformedDataException(

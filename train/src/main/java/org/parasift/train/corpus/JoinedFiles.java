@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -25,7 +25,8 @@ final class JoinedFiles {
     /** A paragraph of an article. Its label may depend on the rest of that article, or on its feature columns. */
     private record Passage(String article, int paragraph, Map<String, String> columns) {
         static Passage of(Example row) {
-            return new Passage(row.article().text(), row.paragraph(), row.metadata().columns());
+            return new Passage(
+                    row.article().text(), row.paragraph(), row.metadata().columns());
         }
     }
 
@@ -134,9 +135,8 @@ final class JoinedFiles {
     static Corpus without(Corpus corpus, Set<Integer> positions) {
         List<Example> counted = corpus.counted();
         if (corpus.standalone()) {
-            return corpus.without(positions.stream()
-                    .map(i -> counted.get(i).article().id())
-                    .collect(Collectors.toSet()));
+            return corpus.without(
+                    positions.stream().map(i -> counted.get(i).article().id()).collect(Collectors.toSet()));
         }
         List<Example> rows = new ArrayList<>(corpus.examples());
         int[] indices = IntStream.range(0, rows.size())

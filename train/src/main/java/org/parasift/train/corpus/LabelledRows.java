@@ -71,7 +71,7 @@ final class LabelledRows {
     private final CorpusOptions options;
     private final CsvColumns columns;
     private final Kind kind;
- private final FeatureCells features;
+    private final FeatureCells features;
     final Notices notices = new Notices();
 
     /** The rows, by article and paragraph. */
@@ -112,7 +112,7 @@ final class LabelledRows {
         this.options = options;
         this.columns = options.columns();
         this.kind = kind;
- this.features = new FeatureCells(columns.features());
+        this.features = new FeatureCells(columns.features());
     }
 
     /** Reads a whole file. */
@@ -148,8 +148,8 @@ final class LabelledRows {
                         ? new MalformedDataException(0, "a header without rows", "at least one")
                         : new MalformedDataException(
                                 0, "no row with text and label", "at least one; see --text-column and --label-column");
- }
- all.features.check();
+            }
+            all.features.check();
             return all;
         } catch (MalformedDataException e) {
             throw InputException.in(file, e);
@@ -245,7 +245,8 @@ final class LabelledRows {
     /** Reads texts that share a name as separate ones, unless they may well be the paragraphs of articles to clean. */
     private void keepSeparate(Ambiguity shared, List<String> labels) {
         LabelSpellings cleaning = new LabelSpellings(CLEANING);
-        boolean teachesCleaning = features.isEmpty() && labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
+        boolean teachesCleaning =
+                features.isEmpty() && labels.stream().map(cleaning::of).allMatch(CLEANING::contains);
         boolean isUnclear = shared.isUnclearWhichRows() || (shared.mayBeParagraphs() && teachesCleaning);
         if (isUnclear && !hasPredictions) {
             throw shared.refusal();

@@ -1,6 +1,4 @@
 package org.parasift.train.corpus;
-import org.parasift.classify.internal.classifier.ArticleContext;
-import org.parasift.classify.ArticleInput;
 
 import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
@@ -21,6 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.classify.ArticleInput;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;

@@ -65,7 +65,9 @@ public final class HeldOutPredictions {
                         List.of(prediction.example().label()),
                         List.of(prediction.label()),
                         List.of(prediction.probabilities().get(labels.of(prediction.label()))),
-                        prediction.probabilities().get(labels.of(prediction.example().label()))));
+                        prediction
+                                .probabilities()
+                                .get(labels.of(prediction.example().label()))));
         return new HeldOutPredictions(data, rows, new PredictionsTable.OneLabel());
     }
 
@@ -77,8 +79,8 @@ public final class HeldOutPredictions {
         return predictions.stream()
                 .sorted(Comparator.comparing(
                         Prediction::example,
-                        Comparator.comparingInt(
-                                        (Example row) -> positions.getOrDefault(row.article().id(), 0))
+                        Comparator.comparingInt((Example row) ->
+                                        positions.getOrDefault(row.article().id(), 0))
                                 .thenComparingInt(Example::paragraph)));
     }
 
@@ -119,11 +121,11 @@ public final class HeldOutPredictions {
         Stream<HeldOutRow> rows = IntStream.range(0, data.size())
                 .parallel()
                 .mapToObj(text -> row(labels, data, ids, text, predictions.apply(text)));
-        return new HeldOutPredictions(
-                data.texts(), rows, new PredictionsTable.LabelList(data.separator()));
+        return new HeldOutPredictions(data.texts(), rows, new PredictionsTable.LabelList(data.separator()));
     }
 
-    private static HeldOutRow row(List<String> labels, MultiLabelCorpus data, RowIds ids, int text, Predicted predicted) {
+    private static HeldOutRow row(
+            List<String> labels, MultiLabelCorpus data, RowIds ids, int text, Predicted predicted) {
         Example example = data.texts().counted().get(text);
         List<String> actual = data.labels(text);
         ToDoubleFunction<String> probability = predicted.probability();

@@ -1,5 +1,4 @@
 package org.parasift.train.eval;
-import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -84,7 +84,8 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
                 scored.stream().map(row -> row.example().article().id()).collect(Collectors.toSet());
         RowIds ids = new RowIds(corpus);
         return corpus.examples().stream()
-                .filter(row -> !row.isCounted() && articles.contains(row.article().id()))
+                .filter(row ->
+                        !row.isCounted() && articles.contains(row.article().id()))
                 .map(row -> new HeldOutRow(
                         ids.of(row),
                         row,
@@ -102,7 +103,8 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
                 new Column<>(PredictedRows.LABEL, row -> cells.labels(row.predicted())),
                 new Column<>(PredictedRows.PROBABILITY, row -> cells.probabilities(row.probabilities()))));
         if (!corpus.standalone()) {
-            columns.add(new Column<>("article", row -> Cell.of(row.example().article().id())));
+            columns.add(new Column<>(
+                    "article", row -> Cell.of(row.example().article().id())));
             columns.add(new Column<>("paragraph", row -> Cell.of(row.example().paragraph())));
         } else if (rows.stream().anyMatch(PredictionsTable::isGroupedByArticle)) {
             add(columns, "article_id", row -> row.metadata().group());

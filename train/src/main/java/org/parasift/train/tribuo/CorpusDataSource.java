@@ -1,6 +1,4 @@
 package org.parasift.train.tribuo;
-import org.parasift.train.internal.tribuo.NamedFeatures;
-import org.parasift.features.FeatureExtractor;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,12 +7,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.internal.tribuo.NamedFeatures;
 import org.parasift.train.internal.tribuo.RowDataSource;
 import org.tribuo.DataSource;
 import org.tribuo.Example;

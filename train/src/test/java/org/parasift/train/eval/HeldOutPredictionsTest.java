@@ -148,7 +148,8 @@ class HeldOutPredictionsTest {
     void textsOfOneArticleStayInOneGroup(String labels) throws IOException {
         StringBuilder table = new StringBuilder("article,paragraph,label,text\n");
         for (int i = 0; i < 40; i++) {
-            table.append("doc" + i / 4 + "," + i % 4 * 3 + "," + labels.split(" ", -1)[i % 2] + ",Sentence " + i + "\n");
+            table.append(
+                    "doc" + i / 4 + "," + i % 4 * 3 + "," + labels.split(" ", -1)[i % 2] + ",Sentence " + i + "\n");
         }
         Corpus again = read(written(predict(read("data.csv", table.toString())), "out.csv"));
         assertThat(again.standalone()).isTrue();

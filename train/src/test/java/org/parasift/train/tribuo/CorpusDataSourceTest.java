@@ -1,5 +1,4 @@
 package org.parasift.train.tribuo;
-import org.parasift.features.FeatureExtractor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -109,8 +109,11 @@ class CorpusDataSourceTest {
         List<String> texts = List.of("late goal wins", "goal after goal", "bank rates rise", "rates fall");
         FeatureExtractor tfIdf = FeatureRecipe.texts().fit(texts);
         var dataset = new MutableDataset<>(CorpusDataSource.of(texts, List.of("a", "a", "b", "b"), tfIdf));
-        tfIdf.extract(texts.get(1)).toMap().forEach((name, value) -> assertThat(dataset.getExample(1))
-                .anyMatch(feature -> feature.getName().equals(name) && feature.getValue() == value.doubleValue()));
+        tfIdf.extract(texts.get(1))
+                .toMap()
+                .forEach((name, value) -> assertThat(dataset.getExample(1))
+                        .anyMatch(feature ->
+                                feature.getName().equals(name) && feature.getValue() == value.doubleValue()));
         List<Example<Label>> unseen = CorpusDataSource.examples(Article.of("", List.of("unknown rates")), tfIdf);
         assertThat(unseen.getFirst()).noneMatch(feature -> feature.getName().contains("unknown"));
         Model<Label> model = new SolverTrainer().train(dataset);

@@ -1,15 +1,15 @@
 package org.parasift.classify.internal.classifier;
-import org.parasift.features.internal.family.FeatureColumns;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.Map;
 
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.text.Article;
 
 /**
@@ -20,7 +20,7 @@ public final class ArticleClassifier {
     private final ModelImpl model;
     private final Analyzers analyzers;
     private final MarkupSetting markup;
- private final @Nullable FeatureColumns featureColumns;
+    private final @Nullable FeatureColumns featureColumns;
 
     /** The settings of an article without a site or a title. */
     private final ArticleSettings defaults;
@@ -30,7 +30,7 @@ public final class ArticleClassifier {
         this.analyzers = analyzers;
         this.markup = markup;
         this.defaults = defaults;
- this.featureColumns = model.recipe().featureColumns().orElse(null);
+        this.featureColumns = model.recipe().featureColumns().orElse(null);
     }
 
     /** Creates a classifier that reads the markup of pages only if the model asks for it. */

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.classifier;
-import java.util.Map;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,15 +33,15 @@ public final class ArticleContext implements ArticleInput {
             Supplier<String> title,
             Supplier<String> site,
             Supplier<String> templateSite,
- Supplier<Map<String, String>> columns,
- @Nullable WebPage page,
+            Supplier<Map<String, String>> columns,
+            @Nullable WebPage page,
             @Nullable ExportedText export) {
         this.article = Objects.requireNonNull(article, "article");
         this.title = title;
         this.site = site;
         this.templateSite = templateSite;
         this.columns = columns;
- this.page = page;
+        this.page = page;
         this.export = export;
     }
 

@@ -1,8 +1,7 @@
 package org.parasift.classify.internal.classifier;
-import org.parasift.features.internal.column.MissingColumnException;
+
 import java.util.List;
 import java.util.Map;
-
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -11,6 +10,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.features.internal.column.MissingColumnException;
 import org.parasift.text.Article;
 
 /**
@@ -23,7 +23,7 @@ public final class Session {
     private final UnitTable table;
     private final double[] probabilities;
     private final LabelNames names;
- private final List<String> featureColumns;
+    private final List<String> featureColumns;
     private final LabelThresholds thresholds;
 
     public Session(Model model) {
@@ -32,7 +32,7 @@ public final class Session {
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
         this.names = own.labelNames();
- this.featureColumns = own.featureColumns();
+        this.featureColumns = own.featureColumns();
         this.thresholds = own.labelRules().thresholds();
     }
 

@@ -38,8 +38,7 @@ public final class TextScoring {
     public Explanation explain(String text) {
         return isBlank(text)
                 ? new Explanation(ofBlank(text), "", 0, 0, List.of())
-                : analyzers.use(
-                        analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model));
+                : analyzers.use(analyzer -> UnitResults.explanation(unit(analyzer, text), range(text), model));
     }
 
     /** Explains the score of one label, and throws {@link IllegalArgumentException} if the model has no such label. */

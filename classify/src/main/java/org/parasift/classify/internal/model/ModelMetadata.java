@@ -167,12 +167,28 @@ public record ModelMetadata(
     ModelMetadata withManifest(Map<String, String> other) {
         SortedMap<String, String> entries = new TreeMap<>(other);
         return new ModelMetadata(
-                calibration, policy, options.updatedFrom(entries), entries, names, selfChecks, labelRules, labelNames, strongest);
+                calibration,
+                policy,
+                options.updatedFrom(entries),
+                entries,
+                names,
+                selfChecks,
+                labelRules,
+                labelNames,
+                strongest);
     }
 
     ModelMetadata withNames(Map<Long, String> other) {
         return new ModelMetadata(
-                calibration, policy, options, manifest, new TreeMap<>(other), selfChecks, labelRules, labelNames, strongest);
+                calibration,
+                policy,
+                options,
+                manifest,
+                new TreeMap<>(other),
+                selfChecks,
+                labelRules,
+                labelNames,
+                strongest);
     }
 
     /** Sets the ranking, which makes the names of an earlier one unnecessary. */

@@ -27,7 +27,7 @@ public final class GeneralPasses implements PassFactory {
     static Pass scoring(TextModelScorer scorer) {
         return table -> {
             scorer.text().page().setCells(table.settings().cells());
- scorer.start(table.settings().site());
+            scorer.start(table.settings().site());
             table.score(scorer);
         };
     }

@@ -19,7 +19,8 @@ public final class LabelList {
     public static int indexOf(String label, List<String> labels) {
         int index = labels.indexOf(label);
         if (index < 0) {
-            throw new IllegalArgumentException("the model has no label '" + label + "' (its labels: " + of(labels) + ")");
+            throw new IllegalArgumentException(
+                    "the model has no label '" + label + "' (its labels: " + of(labels) + ")");
         }
         return index;
     }

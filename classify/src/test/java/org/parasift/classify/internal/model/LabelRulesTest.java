@@ -65,7 +65,8 @@ class LabelRulesTest {
     void aLabelIsPredictedExactlyFromItsThreshold() {
         double gossip = afterStoring(MODEL).probability("gossip");
         assertThat(afterStoring(MODEL.withThreshold("gossip", gossip)).label()).isEqualTo("gossip");
-        assertThat(afterStoring(MODEL.withThreshold("gossip", Math.nextUp(gossip))).label())
+        assertThat(afterStoring(MODEL.withThreshold("gossip", Math.nextUp(gossip)))
+                        .label())
                 .isEqualTo("news");
         assertThat(afterStoring(MODEL.withThreshold("news", 0.5)).label()).isEqualTo("advert");
     }
@@ -89,11 +90,14 @@ class LabelRulesTest {
     @Test
     void theDropThresholdFollowsThatOfTheLabelToDrop() {
         List<String> advert = List.of("advert");
-        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("advert", 0.2)).decision())
+        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("advert", 0.2))
+                        .decision())
                 .isEqualTo(Decision.DROP);
-        assertThat(afterStoring(MODEL.withThreshold("advert", 0.2).withDropLabels(advert)).decision())
+        assertThat(afterStoring(MODEL.withThreshold("advert", 0.2).withDropLabels(advert))
+                        .decision())
                 .isEqualTo(Decision.DROP);
-        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("gossip", 0.2)).decision())
+        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("gossip", 0.2))
+                        .decision())
                 .isEqualTo(Decision.KEEP);
     }
 
@@ -104,7 +108,10 @@ class LabelRulesTest {
         assertThat(classifier.model().thresholds()).isEqualTo(Map.of("on-topic", 0.7));
         assertThat(classifier.model().policy().drop()).isEqualTo(0.3);
         assertThat(classifier.classifyText("Read more").label()).isEqualTo("spam");
-        assertThat(classifier.withThreshold("on-topic", 0).classifyText("Read more").label())
+        assertThat(classifier
+                        .withThreshold("on-topic", 0)
+                        .classifyText("Read more")
+                        .label())
                 .isEqualTo("on-topic");
     }
 

@@ -1,5 +1,4 @@
 package org.parasift.cli.command.cleaning;
-import org.parasift.classify.internal.classifier.ArticleContext;
 
 import java.io.IOException;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
@@ -115,7 +115,8 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
-                && classifier.model().templates().isEmpty() && classifier.model().featureColumns().isEmpty();
+                && classifier.model().templates().isEmpty()
+                && classifier.model().featureColumns().isEmpty();
         if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
@@ -171,7 +172,8 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         return article.paragraphs().stream()
                 .map(paragraph -> Article.of(article.id(), List.of(article.text(paragraph))))
-.map(paragraph -> multiLabel.predict(ArticleContext.of(paragraph).withColumns(() -> text.input().columns())))
+                .map(paragraph -> multiLabel.predict(ArticleContext.of(paragraph)
+                        .withColumns(() -> text.input().columns())))
                 .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
                 .collect(Collectors.joining());
     }

@@ -89,9 +89,12 @@ public final class CleanCommand extends ArticleCommand {
         } else if (options.folder == null) {
             options.to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
         }
-        target = new OutputTarget(options.to, output.choice(named), options.folder == null ? input.scope() : Scope.ONE_RECORD);
+        target = new OutputTarget(
+                options.to, output.choice(named), options.folder == null ? input.scope() : Scope.ONE_RECORD);
         input.readFor(target);
-        check(!options.results || options.to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
+        check(
+                !options.results || options.to != OutputFormat.TEXT,
+                "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(options.rejectsName), "--rejects requires a file or folder");
         rejects = options.rejectsName == null ? null : new Rejects(spec, options.rejectsName);
         input.emptyRows = true;
@@ -163,9 +166,12 @@ public final class CleanCommand extends ArticleCommand {
         if (rescue.hasIds()) {
             return super.idCheck();
         }
-        boolean showsIds = options.report.isWanted() || options.removed != null || replacedFile != null || options.folder != null;
+        boolean showsIds =
+                options.report.isWanted() || options.removed != null || replacedFile != null || options.folder != null;
         return new IdCheck(
-                showsIds, _ -> false, options.folder == null ? _ -> false : EarlierResults.among(input.names(), options.folder));
+                showsIds,
+                _ -> false,
+                options.folder == null ? _ -> false : EarlierResults.among(input.names(), options.folder));
     }
 
     /** Cleans the input, and then writes the warnings, the report and the summary. */
@@ -205,10 +211,10 @@ public final class CleanCommand extends ArticleCommand {
     private void checkModel(Model read) {
         cannotClean = model.cleaningRefusal().orElse("");
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
-            cannotClean =
-                    model.shown() + ": the model has no label to remove (its labels: " + String.join(", ", read.labels())
-                            + "); " + DropLabels.ADVICE
-                            + ", or use predict or classify to write the labels, or --drop to remove phrases";
+            cannotClean = model.shown() + ": the model has no label to remove (its labels: "
+                    + String.join(", ", read.labels())
+                    + "); " + DropLabels.ADVICE
+                    + ", or use predict or classify to write the labels, or --drop to remove phrases";
         }
         if (!cannotClean.isEmpty() && options.requestField == null) {
             throw new NoModelException(cannotClean);

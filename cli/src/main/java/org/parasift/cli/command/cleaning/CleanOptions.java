@@ -108,7 +108,8 @@ final class CleanOptions {
         command.check(!(folder != null && hasOutputFile), "--out-dir and -o cannot be combined");
         command.check(!resume || writesFiles, "--resume requires -o FILE or --out-dir");
         command.check(!anyway || (resume && folder != null), "--anyway requires --out-dir and --resume");
-        command.check(!anyway || (removed == null && rejectsName == null), "--anyway cannot continue --removed or --rejects");
+        command.check(
+                !anyway || (removed == null && rejectsName == null), "--anyway cannot continue --removed or --rejects");
         command.check(!OptionValues.isDash(removed) || writesFiles, "--removed - requires -o FILE or --out-dir");
         command.check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
         command.check(
@@ -122,7 +123,8 @@ final class CleanOptions {
             command.check(
                     to != OutputFormat.TEXT,
                     "--mark-duplicates requires a table or JSON (use -o FILE.csv or --to jsonl)");
-            command.check(!resume, "--resume cannot continue --mark-duplicates, which compares all articles (omit --resume)");
+            command.check(
+                    !resume, "--resume cannot continue --mark-duplicates, which compares all articles (omit --resume)");
         }
     }
 

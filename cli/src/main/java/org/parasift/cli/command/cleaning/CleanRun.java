@@ -93,7 +93,8 @@ final class CleanRun {
 
     /** Cleans into one file or to standard output. */
     private void cleanToStream(InputReadings readings) throws IOException {
-        Optional<TemplateCheckpoint> checkpoint = command.output.file()
+        Optional<TemplateCheckpoint> checkpoint = command.output
+                .file()
                 .filter(file -> !AtomicFile.isDevice(file))
                 .map(file -> TemplateCheckpoint.beside(file, describeRun()));
         withRecoveryFiles(files -> {
@@ -121,14 +122,19 @@ final class CleanRun {
     /** Cleans into one file per record. No input is replaced until the log and the rejects are complete. */
     private void cleanToFolder(InputReadings readings, Path path) throws IOException {
         try (FolderTarget into = new FolderTarget(
-                path, options.to.suffix(), input.names(), options.describe(options.to.name(), command.recordSettings(), ""), isInPlace())) {
+                path,
+                options.to.suffix(),
+                input.names(),
+                options.describe(options.to.name(), command.recordSettings(), ""),
+                isInPlace())) {
             into.restrictTo(console.readers());
             TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
             if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
             } else {
                 boolean hasOtherTemplates = command.resume && checkpoint.isOfOtherRun();
-                if (hasOtherTemplates || (command.resume && OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
+                if (hasOtherTemplates
+                        || (command.resume && OutputFiles.isOfOtherRun(recovery.paths(), describeRun()))) {
                     into.refuseOtherCheckpoint(hasOtherTemplates, input.readOptions());
                 }
                 String description = RecordLimit.removeFrom(describeRun());
@@ -167,7 +173,8 @@ final class CleanRun {
             throws IOException {
         try (StagedFiles staged = into.begin(description)) {
             scanColumns(readings, null);
-            DocumentRun run = command.newRun(files, OptionValues.isDash(options.removed)).from(readings);
+            DocumentRun run =
+                    command.newRun(files, OptionValues.isDash(options.removed)).from(readings);
             int exitCode = new FolderSink(cleaners.get(), recordOptions(), into, spans, run).fill(console);
             into.prepare();
             result = new Result(run, exitCode);
@@ -196,7 +203,8 @@ final class CleanRun {
             checkpoint.get().delete();
         }
         SiteTemplates learned = options.learnTemplates
-                ? new TemplateLearning(console, readings, input.threads()).learnUnder(command.classifier, command.model.templates())
+                ? new TemplateLearning(console, readings, input.threads())
+                        .learnUnder(command.classifier, command.model.templates())
                 : SiteTemplates.NONE;
         if (checkpoint.isPresent() && options.learnTemplates) {
             checkpoint.get().write(learned);
@@ -220,7 +228,8 @@ final class CleanRun {
 
     /** Describes everything that must match to resume a run. Call it before any learned templates are added. */
     String describeRun() {
-        return options.describe(target.name(), command.settings(), rejects == null ? "" : " rejects " + options.rejectsName);
+        return options.describe(
+                target.name(), command.settings(), rejects == null ? "" : " rejects " + options.rejectsName);
     }
 
     boolean isInPlace() {
@@ -228,6 +237,7 @@ final class CleanRun {
     }
 
     private CleanedRecords.Options recordOptions() {
-        return new CleanedRecords.Options(target, recovery.hasLog(), options.results, options.csvSafe, options.skipOffTopic);
+        return new CleanedRecords.Options(
+                target, recovery.hasLog(), options.results, options.csvSafe, options.skipOffTopic);
     }
 }

@@ -159,7 +159,8 @@ public final class PredictCommand extends BaseCommand {
                 predictor.fingerprint(),
                 separator,
                 allProbabilities + " " + csvSafe);
-        PredictedRows rows = mostDoubtful == null ? new PredictedRows(options, target) : PredictedRows.ofSelection(options);
+        PredictedRows rows =
+                mostDoubtful == null ? new PredictedRows(options, target) : PredictedRows.ofSelection(options);
         output.write(console, List.of(), resume, settings, files -> predict(predictor, rows, files));
     }
 

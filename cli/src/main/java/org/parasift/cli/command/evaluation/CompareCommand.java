@@ -135,10 +135,7 @@ public final class CompareCommand extends BaseCommand {
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
         columns.addFeatures(second.model().featureColumns());
         MultiLabelCorpus all = columns.readMultiLabel(
-                console,
-                data,
-                separator.value(),
-                Optional.of(first.model().manifest()));
+                console, data, separator.value(), Optional.of(first.model().manifest()));
         Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.model().manifest(), all.texts()));
         leaked.addAll(TrainedOn.texts(second.model().manifest(), all.texts()));
         boolean known = all.without(leaked).size() == 0;
@@ -171,8 +168,10 @@ public final class CompareCommand extends BaseCommand {
             return;
         }
         Optional<CleaningLabels> pair = cleaningLabels(given, modelA, modelB);
-        Model first = nameA.withThresholds(pair.map(names -> withLabels(modelA, names)).orElse(modelA));
-        Model second = nameB.withThresholds(pair.map(names -> withLabels(modelB, names)).orElse(modelB));
+        Model first = nameA.withThresholds(
+                pair.map(names -> withLabels(modelA, names)).orElse(modelA));
+        Model second = nameB.withThresholds(
+                pair.map(names -> withLabels(modelB, names)).orElse(modelB));
         TreeSet<String> all = new TreeSet<>(first.labels());
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);

@@ -213,7 +213,8 @@ public final class EvaluateCommand extends BaseCommand {
     private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation evaluation) {
         Model scored = classifier.model();
         return RemovedCharacters.of(
-                wholeLines.applyTo(ArticleCleaner.of(ParagraphClassifier.of(scored.withDropLabels(scored.dropLabels())))),
+                wholeLines.applyTo(
+                        ArticleCleaner.of(ParagraphClassifier.of(scored.withDropLabels(scored.dropLabels())))),
                 evaluation.predictions().stream().map(Prediction::example).toList());
     }
 

@@ -63,7 +63,8 @@ final class LabelTuningRun {
                 tuned);
     }
 
-    private TuningReport report(String data, String table, Supplier<ObjectNode> json, DoubleFunction<ModelWriter> tuned) {
+    private TuningReport report(
+            String data, String table, Supplier<ObjectNode> json, DoubleFunction<ModelWriter> tuned) {
         String text = data + "target    " + LabelTuningText.target(trial.label(), target) + "\n" + table
                 + "\nresult    "
                 + result.map(found -> LabelTuningText.conclusion(trial, found))
@@ -74,7 +75,9 @@ final class LabelTuningRun {
                 text,
                 json,
                 result.map(found -> tuned.apply(found.threshold())),
-                isSupported() ? Optional.empty() : Optional.of(trial.test().corpus().name() + ": " + objection()));
+                isSupported()
+                        ? Optional.empty()
+                        : Optional.of(trial.test().corpus().name() + ": " + objection()));
     }
 
     private String objection() {

@@ -47,10 +47,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tune",
         header = "Selects a threshold that reaches a precision or recall.",
-        description = "Finds the threshold at which a label meets a target with 95%% confidence, using labelled data that"
-                + " the model was not trained on. A target without a label selects the drop threshold of a cleaner,"
-                + " and labels on whole articles select the topic threshold. If the data does not support the target,"
-                + " it reports the best one that it does; -o then writes nothing and exits with 1.",
+        description =
+                "Finds the threshold at which a label meets a target with 95%% confidence, using labelled data that"
+                        + " the model was not trained on. A target without a label selects the drop threshold of a cleaner,"
+                        + " and labels on whole articles select the topic threshold. If the data does not support the target,"
+                        + " it reports the best one that it does; -o then writes nothing and exits with 1.",
         footer = """
 
                 With 100 articles, expect up to --min-kept 0.9 to 0.95 or --min-precision 0.8; --min-kept 0.99 takes about \

@@ -1,5 +1,4 @@
 package org.parasift.cli.command.options;
-import org.parasift.train.internal.data.TrainingColumns;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +34,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.LabelledReader;
+import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.wording.ReadLog;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

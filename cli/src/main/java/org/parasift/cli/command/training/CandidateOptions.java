@@ -41,10 +41,9 @@ final class CandidateOptions {
             names = "--recipe",
             paramLabel = "RECIPE",
             converter = RecipeConverter.class,
-            description =
-                    "Features to extract: articles, texts or words, each optionally with +vectors, a recipe"
-                            + " file, or its lines separated by ';' (default: chosen from the data)."
-                            + " Repeat the option to select the best by cross-validation.")
+            description = "Features to extract: articles, texts or words, each optionally with +vectors, a recipe"
+                    + " file, or its lines separated by ';' (default: chosen from the data)."
+                    + " Repeat the option to select the best by cross-validation.")
     private List<NamedRecipe> recipes = List.of();
 
     /** Passes the named trainers and recipes on. */

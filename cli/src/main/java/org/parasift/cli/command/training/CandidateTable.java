@@ -28,7 +28,8 @@ record CandidateTable(ModelSelection selection, ModelSelection removals, boolean
             addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
             addRemovals(rows, "", removals, Candidate::heldOut);
         } else {
-            text.append("How well each model removes " + labels.spam() + " and keeps the story of held-out articles (1 is perfect)\n");
+            text.append("How well each model removes " + labels.spam()
+                    + " and keeps the story of held-out articles (1 is perfect)\n");
             addRemovals(rows, "", selection, Candidate::heldOut);
         }
         if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {

@@ -84,7 +84,10 @@ final class GainText {
         BaseComparison.SpamScores trained = removals.trained();
         return List.of(
                 new Gain(labels.spam() + " F1", trained.f1(), removals.base().f1()),
-                new Gain(labels.story() + " recall", trained.kept(), removals.base().kept()));
+                new Gain(
+                        labels.story() + " recall",
+                        trained.kept(),
+                        removals.base().kept()));
     }
 
     private static List<String> lines(List<Gain> gains, BaseComparison comparison, String units) {

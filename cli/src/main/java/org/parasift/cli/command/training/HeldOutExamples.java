@@ -34,7 +34,8 @@ final class HeldOutExamples {
 
     /** Remembers the model of a fold. */
     void add(Optional<Model> model, List<Prediction> fold) {
-        model.ifPresent(own -> fold.forEach(row -> models.put(row.example().article().id(), own)));
+        model.ifPresent(
+                own -> fold.forEach(row -> models.put(row.example().article().id(), own)));
     }
 
     /** Adds a heading and two examples of each label, unless no fold has been added. */
@@ -68,8 +69,8 @@ final class HeldOutExamples {
         String start = String.format(Locale.ROOT, "%-9s %-6s  ", TerminalText.visible(row.label()), probability);
         String why = " ".repeat(start.length()) + "why: ";
         String text = wrong + example.text().replaceAll("\\s+", " ");
-        return start + TerminalText.cut(text, Screen.WIDTH - start.length()) + "\n"
-                + why + TerminalText.first(reasons(row), "; ", Screen.WIDTH - why.length()) + "\n";
+        return start + TerminalText.cut(text, Screen.WIDTH - start.length()) + "\n" + why
+                + TerminalText.first(reasons(row), "; ", Screen.WIDTH - why.length()) + "\n";
     }
 
     /** Returns the reasons for the predicted label, strongest first. Those of story text start with its article's topic. */
@@ -93,7 +94,7 @@ final class HeldOutExamples {
         }
         withSign(why.reasons(), why.label().equals(row.label()) ? 1 : -1)
                 .forEach(reason -> reasons.add(Wording.of(reason)));
- return List.copyOf(reasons);
+        return List.copyOf(reasons);
     }
 
     /** Returns the reasons whose contribution has a sign, strongest first and without the bias. */

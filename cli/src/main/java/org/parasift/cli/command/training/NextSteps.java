@@ -29,7 +29,8 @@ record NextSteps(
         boolean hasReport) {
     void addTo(Screen screen) throws IOException {
         String size = " (" + contents() + Files.size(files.model()) + " bytes)";
-        String others = files.manifest().getFileName() + " and " + files.metrics().getFileName();
+        String others =
+                files.manifest().getFileName() + " and " + files.metrics().getFileName();
         screen.add("wrote", toFile ? files.model() + size + "; next to it, " + others : "standard output" + size)
                 .add("next", advice());
         if (toFile) {
@@ -90,7 +91,8 @@ record NextSteps(
             return TrainingText.nextCommand("predict", file, reading)
                     + (model.isNews() ? TrainingText.nextCommand("clean", file) : "");
         }
-        boolean readsTexts = run instanceof Outcome.FromScratch && !model.recipe().readsLayout();
+        boolean readsTexts =
+                run instanceof Outcome.FromScratch && !model.recipe().readsLayout();
         String labelling = readsTexts ? "predict" : "classify";
         return TrainingText.nextCommand(model.isCleaner() ? "clean" : labelling, file, reading);
     }

@@ -58,7 +58,10 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
     /** Describes a fine-tuning run whose model is not saved. No file has its scores, so it lists those of all candidates. */
     static Screen unsaved(Outcome.FineTuning run) {
         CandidateTable table = new CandidateTable(
-                run.selection(), run.removals(), run.corpus().standalone(), CleaningLabels.of(run.base().model()));
+                run.selection(),
+                run.removals(),
+                run.corpus().standalone(),
+                CleaningLabels.of(run.base().model()));
         return DataLines.start(run)
                 .add("held out", DataLines.heldOut(run.split()))
                 .verbatim("\n" + table.text() + "\n")
@@ -121,7 +124,8 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
                 .filter(any -> !ofRemovals && ModelImpl.of(model).isCleaner())
                 .map(decided -> cleaning(decided, Predictions.removedLabel(evaluation, decided), model));
         String f1 = cleaning.isPresent() ? "label F1" : "F1";
-        Function<String, List<String>> words = label -> words(ModelImpl.of(model).strongestTerms(label));
+        Function<String, List<String>> words =
+                label -> words(ModelImpl.of(model).strongestTerms(label));
         screen.table(LabelRows.of(evaluation.scores(), f1, words)::lines);
         examples.addTo(screen, evaluation);
         screen.add("cleaning", cleaning.stream().toList());
@@ -151,13 +155,15 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
 
     private static List<String> compared(ModelSelection selection, String f1Of) {
         String scores = selection.candidates().stream()
-                .flatMap(one -> one.heldOut().map(counts -> one.name() + " " + NumberFormats.score(counts.f1())).stream())
+                .flatMap(one ->
+                        one.heldOut().map(counts -> one.name() + " " + NumberFormats.score(counts.f1())).stream())
                 .collect(Collectors.joining(", "));
         return scores.isEmpty() ? List.of() : List.of(f1Of + " F1: " + scores);
     }
 
     private static List<String> leftOut(Outcome.FineTuning run) {
-        List<String> lines = new ArrayList<>(TrainingText.leftOut(run.model()).stream().toList());
+        List<String> lines =
+                new ArrayList<>(TrainingText.leftOut(run.model()).stream().toList());
         run.leftOut().stream().limit(QUOTED_ROWS).forEach(row -> lines.add(RowPlace.quote(run.corpus(), row)));
         return lines;
     }

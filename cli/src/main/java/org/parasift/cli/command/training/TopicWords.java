@@ -25,7 +25,8 @@ final class TopicWords {
         List<List<Example>> articles =
                 List.copyOf(Example.byArticle(corpus.counted()).values());
         for (int i = 0; i < articles.size(); i += Math.ceilDiv(articles.size(), ARTICLES)) {
-            for (Reason reason : classifier.score(articles.get(i).getFirst().input()).topicReasons()) {
+            for (Reason reason :
+                    classifier.score(articles.get(i).getFirst().input()).topicReasons()) {
                 word(reason).ifPresent(word -> effects.merge(word, reason.contribution(), Double::sum));
             }
         }

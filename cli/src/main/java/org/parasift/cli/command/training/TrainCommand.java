@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Model;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
@@ -65,8 +64,8 @@ import picocli.CommandLine.Parameters;
                   parasift train tags.csv --multi-label -o tags.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
-    private static final List<String> SCRATCH_OPTIONS =
-            List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--encoder", "--compact", "--feature-column");
+    private static final List<String> SCRATCH_OPTIONS = List.of(
+            "--trainer", "--trainer-config", "--recipe", "--vectors", "--encoder", "--compact", "--feature-column");
 
     /** Options that apply only to fine-tuning. */
     private static final List<String> BASE_OPTIONS =
@@ -184,7 +183,7 @@ public final class TrainCommand extends BaseCommand {
             TrainingOutput.requireWritable(page);
         }
         columns.addFeatures(featureColumns);
- CommonFeatures.preload();
+        CommonFeatures.preload();
         openEncoder();
         if (multiLabel.isSelected()) {
             checkMultiLabel();
@@ -310,9 +309,11 @@ public final class TrainCommand extends BaseCommand {
         exitCode = ExitCode.BAD_INPUT;
     }
 
-    private void printScreen(Outcome outcome, TrainingOutput files, boolean toFile, Path first, HeldOutExamples examples)
+    private void printScreen(
+            Outcome outcome, TrainingOutput files, boolean toFile, Path first, HeldOutExamples examples)
             throws IOException {
-        List<String> reading = new ArrayList<>(columns.forFilesLike(first, !outcome.corpus().standalone()));
+        List<String> reading =
+                new ArrayList<>(columns.forFilesLike(first, !outcome.corpus().standalone()));
         reading.addAll(multiLabel.separatorOption());
         Screen screen = new ResultScreens(encoder, examples).of(outcome);
         new NextSteps(outcome, files, toFile, reading, predictions.isWanted(), report.isWanted()).addTo(screen);

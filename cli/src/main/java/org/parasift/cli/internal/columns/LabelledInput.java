@@ -81,8 +81,9 @@ public final class LabelledInput {
 
     /** Reads a file after the first of a run. It may have the default names instead of that file's columns. */
     public void asFurtherFile() {
-        Set<Field> given =
-                columns().keySet().stream().filter(CommandColumns.given(command)).collect(Collectors.toSet());
+        Set<Field> given = columns().keySet().stream()
+                .filter(CommandColumns.given(command))
+                .collect(Collectors.toSet());
         options = FurtherColumns.of(source, options, given, console::complain);
     }
 

@@ -1,7 +1,4 @@
 package org.parasift.cli.internal.run;
-import org.parasift.io.internal.files.InputFiles;
-import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.features.internal.column.MissingColumnException;
 
 import java.io.IOException;
 import java.util.EnumMap;
@@ -17,11 +14,14 @@ import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
+import org.parasift.features.internal.column.MissingColumnException;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.Layout;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;

@@ -46,7 +46,8 @@ final class ListedIds {
         RescueOptions.tellUnmatched(rescue, console, matched);
         shared.keySet().stream().limit(MAX_SHOWN).map(this::describe).forEach(console::complain);
         if (shared.size() > MAX_SHOWN) {
-            console.complain("--drop-ids: the same holds for " + NumberFormats.count(shared.size() - MAX_SHOWN, "other id"));
+            console.complain(
+                    "--drop-ids: the same holds for " + NumberFormats.count(shared.size() - MAX_SHOWN, "other id"));
         }
     }
 

@@ -84,7 +84,8 @@ class MostDoubtfulTest {
         Run run = select(pool, model, 10);
         assertThat(column(run, 0)).containsExactly("r1", "r5", "r0");
         assertThat(run.err()).contains("selected only 3 rows");
-        assertThat(MostDoubtful.of(ParagraphClassifier.of(ModelFile.read(model))).select(TEXTS, 10))
+        assertThat(MostDoubtful.of(ParagraphClassifier.of(ModelFile.read(model)))
+                        .select(TEXTS, 10))
                 .isEqualTo(column(run, 1));
     }
 
@@ -112,8 +113,8 @@ class MostDoubtfulTest {
                   {"text": "minister signed goal treaty", "n": 2},
                   {"text": "team minister", "n": 3}]}
                 """);
-        JsonNode selected =
-                new ObjectMapper().readTree(select(wrapped, model, 2).succeeded().out());
+        JsonNode selected = new ObjectMapper()
+                .readTree(select(wrapped, model, 2).succeeded().out());
         assertThat(selected).extracting(row -> row.path("n").asInt()).containsExactly(3, 2);
     }
 

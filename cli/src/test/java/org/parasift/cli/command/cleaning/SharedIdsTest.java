@@ -139,7 +139,9 @@ class SharedIdsTest {
 
     @Test
     void aSecondRunInPlaceDoesNotTakeItsResultsForOtherRecords() throws IOException {
-        Path folder = write("in/all.jsonl", line("x", TALKS) + line("y", TALKS) + line("x", TALKS)).resolveSibling(".").normalize();
+        Path folder = write("in/all.jsonl", line("x", TALKS) + line("y", TALKS) + line("x", TALKS))
+                .resolveSibling(".")
+                .normalize();
         clean(folder, "--out-dir", folder);
         clean(folder, "--out-dir", folder);
         assertThat(names(folder)).containsExactly("all.jsonl", "x.json", "x_all_3.json", "y.json");
@@ -152,7 +154,10 @@ class SharedIdsTest {
     }
 
     private Run clean(Object... arguments) {
-        return Run.in(root, "", Stream.concat(Stream.of("clean"), Stream.of(arguments)).toArray())
+        return Run.in(
+                        root,
+                        "",
+                        Stream.concat(Stream.of("clean"), Stream.of(arguments)).toArray())
                 .succeeded();
     }
 

@@ -38,7 +38,8 @@ class LabelThresholdsTest {
     private static void train(String name, List<String> cells, Object... options) throws IOException {
         table(name + "-train.csv", cells, 1);
         table(name + ".csv", cells, 2);
-        run(options, "train", file(name + "-train.csv"), "-o", file(name + ".psm")).succeeded();
+        run(options, "train", file(name + "-train.csv"), "-o", file(name + ".psm"))
+                .succeeded();
     }
 
     /** Writes texts of which every third word comes from a label of the row, so that the labels overlap. */
@@ -92,7 +93,8 @@ class LabelThresholdsTest {
         List<String> actual = Files.readAllLines(file(name + ".csv")).subList(1, 601);
         List<String> labels = predicted(name, tuned);
         long right = IntStream.range(0, labels.size())
-                .filter(row -> labels.get(row).contains("red") && actual.get(row).startsWith("red"))
+                .filter(row ->
+                        labels.get(row).contains("red") && actual.get(row).startsWith("red"))
                 .count();
         long wrong = labels.stream().filter(cell -> cell.contains("red")).count() - right;
 
@@ -212,7 +214,8 @@ class LabelThresholdsTest {
     @Test
     void aModelInTribuosFormatIsScoredWithTheThresholdsInItsManifest() throws IOException {
         Path config = Run.PROJECT.resolve("train/configs/random-forest.xml");
-        Run run = Run.in(root, "", "train", file("two-train.csv"), "--trainer-config", config, "-o", file("forest.psm"));
+        Run run =
+                Run.in(root, "", "train", file("two-train.csv"), "--trainer-config", config, "-o", file("forest.psm"));
 
         assertThat(run.succeeded().out() + run.err()).contains("Without them, macro F1 is");
         assertThat(Files.readString(file("forest.tribuo.manifest.json"))).contains("labelThresholds.relative.red");

@@ -37,7 +37,8 @@ class WholeArticlesTest {
 
     /** Returns the relevant articles that clean loses, and the others that it keeps. */
     private List<Integer> cleaned(String option) throws IOException {
-        String[] records = Run.in(root, "", "clean", ARTICLES, "--to=jsonl", option).lines();
+        String[] records =
+                Run.in(root, "", "clean", ARTICLES, "--to=jsonl", option).lines();
         int lost = 0;
         int kept = 0;
         for (int i = 0; i < RELEVANT.size(); i++) {
@@ -88,7 +89,9 @@ class WholeArticlesTest {
 
         assertThat(tuning.current().falseNegatives()).isEqualTo(1);
         assertThat(tuning.forRecall(0.9).orElseThrow().threshold())
-                .isEqualTo(json("tune", ARTICLES, "--min-kept=0.9").get("threshold").asDouble());
+                .isEqualTo(json("tune", ARTICLES, "--min-kept=0.9")
+                        .get("threshold")
+                        .asDouble());
     }
 
     @Test

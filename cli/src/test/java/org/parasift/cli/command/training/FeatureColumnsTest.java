@@ -75,7 +75,9 @@ class FeatureColumnsTest {
         Explanation explanation = loaded.explainText("talks", COSTLY);
         assertThat(explanation.verdict().label()).isEqualTo("costly");
         assertThat(explanation.reasons()).anyMatch(reason -> reason.feature().startsWith("column:price"));
-        assertThat(explanation.reasons().stream().mapToDouble(Reason::contribution).sum())
+        assertThat(explanation.reasons().stream()
+                        .mapToDouble(Reason::contribution)
+                        .sum())
                 .isCloseTo(explanation.score(), within(1e-6));
         assertThatThrownBy(() -> loaded.classifyText("talks"))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -99,9 +101,12 @@ class FeatureColumnsTest {
         Path plain = Files.writeString(dir.resolve("a.csv"), "text,desk,price,title\ntalks,world,51.5,\n");
         Path excel = Files.writeString(dir.resolve("b.csv"), "Title;PRICE;Desk;Text\r\nNA;51,50;World ;talks\r\n");
         Path json = Files.writeString(
-                dir.resolve("c.jsonl"), "{\"text\": \"talks\", \"desk\": \"world\", \"price\": 51.5, \"title\": null}\n");
+                dir.resolve("c.jsonl"),
+                "{\"text\": \"talks\", \"desk\": \"world\", \"price\": 51.5, \"title\": null}\n");
         List<String> probabilities = Stream.of(plain, excel, json)
-                .map(file -> succeed("predict", file, "-m", model, "--to", "csv").out().strip())
+                .map(file -> succeed("predict", file, "-m", model, "--to", "csv")
+                        .out()
+                        .strip())
                 .map(out -> out.substring(out.length() - 6))
                 .toList();
         assertThat(probabilities).containsOnly(probabilities.getFirst()).allMatch(digits -> digits.matches("\\d+"));
@@ -128,7 +133,16 @@ class FeatureColumnsTest {
     void aJsonRecordWithoutAColumnFailsAlone() {
         String complete = "{\"text\": \"talks\", \"desk\": \"sport\", \"price\": 1, \"title\": \"city\"}\n";
         Run run = Run.in(
-                dir, "{\"text\": \"talks\"}\n" + complete, "predict", "-", "--from", "jsonl", "--to", "labels", "-m", model);
+                dir,
+                "{\"text\": \"talks\"}\n" + complete,
+                "predict",
+                "-",
+                "--from",
+                "jsonl",
+                "--to",
+                "labels",
+                "-m",
+                model);
         assertThat(run.out()).isEqualTo("ERROR\nsport\n");
         assertThat(run.err()).contains("no feature column 'desk'");
     }
@@ -146,7 +160,8 @@ class FeatureColumnsTest {
     void aLaterFileCorrectsOnlyARowWithTheSameCells() throws IOException {
         String header = "text,desk,price,title,label\n";
         Path first = Files.writeString(dir.resolve("1.csv"), header + "talks,sport,1,a,sport\ncity,world,9,b,cheap\n");
-        Path later = Files.writeString(dir.resolve("2.csv"), header + "talks,world,99,a,costly\ncity,world,9,b,costly\n");
+        Path later =
+                Files.writeString(dir.resolve("2.csv"), header + "talks,world,99,a,costly\ncity,world,9,b,costly\n");
         Corpus joined = CorpusReader.join(List.of(corpus(first, COLUMNS), corpus(later, COLUMNS)));
         assertThat(joined.counted()).extracting(row -> row.label()).containsExactly("sport", "costly", "costly");
     }
@@ -154,18 +169,22 @@ class FeatureColumnsTest {
     @Test
     void aWrongColumnIsNamed() {
         Path unused = dir.resolve("unused.psm");
-        assertThat(Run.in(dir, "", "train", train, "--feature-column", "prize", "-o", unused).err())
+        assertThat(Run.in(dir, "", "train", train, "--feature-column", "prize", "-o", unused)
+                        .err())
                 .contains("no feature column 'prize'", "'price'");
-        assertThat(Run.in(dir, "", "train", train, "--feature-column", "label", "-o", unused).err())
+        assertThat(Run.in(dir, "", "train", train, "--feature-column", "label", "-o", unused)
+                        .err())
                 .contains("the feature column 'label' is the label in every row");
-        assertThat(Run.in(dir, "", "train", Run.SEEDS, "--feature-column", "desk", "-o", unused).err())
+        assertThat(Run.in(dir, "", "train", Run.SEEDS, "--feature-column", "desk", "-o", unused)
+                        .err())
                 .contains("a folder (expected a table or JSON");
         assertThat(unused).doesNotExist();
     }
 
     @Test
     void aStopWordChangesNoPrediction() throws IOException {
-        Path recipe = Files.writeString(dir.resolve("stop.recipe"), "words orders=1,2; vectors; stop words=talks idf=yes");
+        Path recipe =
+                Files.writeString(dir.resolve("stop.recipe"), "words orders=1,2; vectors; stop words=talks idf=yes");
         Path stopping = dir.resolve("stop.psm");
         succeed("train", train, "--recipe", recipe, "-o", stopping);
         ParagraphClassifier classifier = ParagraphClassifier.load(stopping);
@@ -184,7 +203,8 @@ class FeatureColumnsTest {
             boolean isUrgent = random.nextBoolean();
             String title = words(random, 3) + (isUrgent ? " urgent" : "");
             String label = desk.equals("sport") ? "sport" : price > 50 ? "costly" : isUrgent ? "urgent" : "cheap";
-            table.append(String.join(",", words(random, 12), desk, "" + price, title, label)).append('\n');
+            table.append(String.join(",", words(random, 12), desk, "" + price, title, label))
+                    .append('\n');
         }
         return Files.writeString(dir.resolve(name), table);
     }
@@ -209,7 +229,9 @@ class FeatureColumnsTest {
 
     private static double accuracy(Path file) throws IOException {
         ParagraphClassifier classifier = ParagraphClassifier.load(file);
-        return Evaluation.of(classifier, corpus(test, classifier.model().featureColumns())).scores().accuracy();
+        return Evaluation.of(classifier, corpus(test, classifier.model().featureColumns()))
+                .scores()
+                .accuracy();
     }
 
     private static Corpus corpus(Path file, List<String> columns) throws IOException {

@@ -36,8 +36,8 @@ class SeveralFilesTest {
     void filesOfOtherFormatsGiveTheScoresOfOneMergedFile() throws IOException {
         Path jsonl = write("new.jsonl", "{\"note\": 1, \"text\": \"The keeper saved it\", \"label\": \"Sport\"}\n");
         Path tsv = write("new.tsv", "text\tparasift_label\tlabel\nShares fell again\tsport\tbusiness\n");
-        Path merged =
-                write("all.csv", Files.readString(SECTIONS) + "sport,The keeper saved it\nbusiness,Shares fell again\n");
+        Path merged = write(
+                "all.csv", Files.readString(SECTIONS) + "sport,The keeper saved it\nbusiness,Shares fell again\n");
 
         Run run = train(SECTIONS, jsonl, tsv).succeeded();
         String metrics = Files.readString(folder.resolve("m.metrics.json"));

@@ -66,7 +66,8 @@ class TrainScreenTest {
 
         assertFits(screen);
         assertThat(screen).contains("why: geopolitics (", "gain      none: built-in scores the same");
-        Matcher example = Pattern.compile("\n(on-topic|spam) +\\S+ +(.*?)…?\n +why: \\w").matcher(screen);
+        Matcher example =
+                Pattern.compile("\n(on-topic|spam) +\\S+ +(.*?)…?\n +why: \\w").matcher(screen);
         List<String> labels = new ArrayList<>();
         while (example.find()) {
             labels.add(example.group(1));
@@ -98,8 +99,8 @@ class TrainScreenTest {
     void comparedSettingsAreInTheReportAndTheMetrics() throws IOException {
         Path report = root.resolve("report.html");
 
-        String screen = screen(
-                SECTIONS, "--trainer=liblinear(cost=0.1|0.3|1|3)", "--report", report, "--no-learning-curve");
+        String screen =
+                screen(SECTIONS, "--trainer=liblinear(cost=0.1|0.3|1|3)", "--report", report, "--no-learning-curve");
 
         assertThat(screen).contains("\nchosen    among 4: liblinear(");
         assertThat(metrics().get("choice")).hasSize(4);
@@ -170,7 +171,8 @@ class TrainScreenTest {
 
     @Test
     void modelOnStandardOutputMovesTheScreenToTheMessages() {
-        assertThat(Run.in(root, "", "train", SECTIONS, "--recipe=words", "-o", "-").err())
+        assertThat(Run.in(root, "", "train", SECTIONS, "--recipe=words", "-o", "-")
+                        .err())
                 .contains("strongest words", "wrote     standard output")
                 .doesNotContain("use it");
     }
@@ -183,7 +185,8 @@ class TrainScreenTest {
         String words = "(?i)\\b(spam|keep|news|story|cleaning)\\b";
 
         assertThat(screen(table, "--report", report)).doesNotContainPattern(words);
-        assertThat(Files.readString(report).replaceAll("(?s)<style.*</style>", "")).doesNotContainPattern(words);
+        assertThat(Files.readString(report).replaceAll("(?s)<style.*</style>", ""))
+                .doesNotContainPattern(words);
         assertThat(Training.of(table).run().toString()).doesNotContainPattern(words);
     }
 
@@ -207,7 +210,8 @@ class TrainScreenTest {
         assertThat(screen.lines())
                 .hasSizeLessThanOrEqualTo(30)
                 .filteredOn(line -> !line.contains(root.toString()))
-                .allSatisfy(line -> assertThat(TerminalText.width(line)).as(line).isLessThanOrEqualTo(100));
+                .allSatisfy(
+                        line -> assertThat(TerminalText.width(line)).as(line).isLessThanOrEqualTo(100));
     }
 
     private Path model() {

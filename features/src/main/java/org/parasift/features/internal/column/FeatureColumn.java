@@ -86,8 +86,8 @@ public record FeatureColumn(String name, Kind kind, List<Double> knots) {
     }
 
     private static boolean isText(List<String> values) {
-        Map<String, Long> counts = values.stream()
-                .collect(Collectors.groupingBy(value -> value, Collectors.counting()));
+        Map<String, Long> counts =
+                values.stream().collect(Collectors.groupingBy(value -> value, Collectors.counting()));
         long recurring = counts.values().stream()
                 .filter(count -> count >= 3)
                 .mapToLong(Long::longValue)

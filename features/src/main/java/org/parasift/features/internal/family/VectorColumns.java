@@ -57,8 +57,7 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
         int dimensions = table.dimensions();
         return (signed ? List.of("") : List.of("+", "-"))
                 .stream()
-                        .flatMap(
-                                sign -> IntStream.range(0, dimensions).mapToObj(d -> Column.flag(PREFIX + d + sign)))
+                        .flatMap(sign -> IntStream.range(0, dimensions).mapToObj(d -> Column.flag(PREFIX + d + sign)))
                         .toList();
     }
 

@@ -1,7 +1,6 @@
 package org.parasift.features.internal.page;
-import org.parasift.features.internal.hash.KeyTable;
-import java.util.Map;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import org.parasift.features.internal.cohesion.LexicalCohesion;
 import org.parasift.features.internal.cohesion.PassageCohesion;
 import org.parasift.features.internal.cohesion.SemanticCohesion;
 import org.parasift.features.internal.cohesion.StoryCohesion;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.learned.TextScorer;
 import org.parasift.features.internal.text.ArticleEntries;

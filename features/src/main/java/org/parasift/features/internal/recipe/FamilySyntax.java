@@ -1,18 +1,16 @@
 package org.parasift.features.internal.recipe;
-import org.parasift.features.internal.family.FeatureColumns;
-import org.parasift.features.internal.family.StopWords;
-import org.parasift.features.internal.column.FeatureColumn;
-import org.parasift.features.internal.text.WordLists;
-import java.util.stream.Stream;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.features.internal.family.CharGrams;
 import org.parasift.features.internal.family.CohesionColumns;
 import org.parasift.features.internal.family.CueColumns;
+import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.MeaningColumns;
 import org.parasift.features.internal.family.MemoryColumns;
@@ -22,11 +20,13 @@ import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.family.RepetitionColumns;
 import org.parasift.features.internal.family.RunColumns;
 import org.parasift.features.internal.family.ShapeColumns;
+import org.parasift.features.internal.family.StopWords;
 import org.parasift.features.internal.family.TermColumns;
 import org.parasift.features.internal.family.TextScoreColumns;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.sparse.Orders;
+import org.parasift.features.internal.text.WordLists;
 import org.parasift.features.internal.vectors.VectorTable;
 
 /** Lists every feature family with its syntax. Register a new family here. */
@@ -103,8 +103,9 @@ enum FamilySyntax {
             case REPETITION -> new RepetitionColumns();
             case COHESION -> new CohesionColumns();
             case STOP -> stopWords(clause);
-            case COLUMNS -> new FeatureColumns(
-                    clause.rest().stream().map(FamilySyntax::column).toList());
+            case COLUMNS ->
+                new FeatureColumns(
+                        clause.rest().stream().map(FamilySyntax::column).toList());
             case MEANING -> new MeaningColumns();
             case PASSAGES -> new PassageColumns();
             case SITE_MEMORY -> new MemoryColumns();

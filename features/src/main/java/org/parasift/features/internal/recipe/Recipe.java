@@ -1,6 +1,4 @@
 package org.parasift.features.internal.recipe;
-import org.parasift.features.internal.family.FeatureColumns;
-import org.parasift.features.internal.family.StopWords;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.NeighbourColumns;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.family.RepetitionColumns;
 import org.parasift.features.internal.family.RunColumns;
 import org.parasift.features.internal.family.ShapeColumns;
+import org.parasift.features.internal.family.StopWords;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.learned.Knowledge;

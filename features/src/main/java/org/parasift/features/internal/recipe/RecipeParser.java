@@ -1,6 +1,4 @@
 package org.parasift.features.internal.recipe;
-import org.parasift.token.Tokenizer;
-import org.parasift.features.internal.family.StopWords;
 
 import static org.parasift.features.internal.recipe.ClauseSplitter.RECIPE;
 import static org.parasift.features.internal.recipe.ClauseSplitter.TOKENS;
@@ -12,9 +10,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.StopWords;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tailoring;
+import org.parasift.token.Tokenizer;
 
 /** Interprets the clauses of a recipe. Errors name the line, the clause and what was expected. */
 final class RecipeParser {

@@ -1,8 +1,8 @@
 package org.parasift.features.internal.text;
-import org.parasift.features.internal.hash.KeyTable;
-import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;

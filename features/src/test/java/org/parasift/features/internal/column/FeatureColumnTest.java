@@ -49,7 +49,15 @@ class FeatureColumnTest {
     @ParameterizedTest
     @CsvSource(
             delimiterString = " = ",
-            value = {"15 = 15.0", "15.5 = 15,5", "1200 = 1,200", "1200.5 = 1.200,5", "0 = -0.0", "NA = null", "TRUE = true"})
+            value = {
+                "15 = 15.0",
+                "15.5 = 15,5",
+                "1200 = 1,200",
+                "1200.5 = 1.200,5",
+                "0 = -0.0",
+                "NA = null",
+                "TRUE = true"
+            })
     void aCellMeansTheSameWhicheverProgramSavedIt(String one, String other) {
         assertThat(features(PRICE, one)).isEqualTo(features(PRICE, " " + other + " "));
     }

@@ -16,7 +16,9 @@ import org.parasift.features.internal.family.FeatureFamily;
 class FamilySyntaxTest {
     /** The vector table is in another module, so the consumer tests in {@code dist} check that family. Stop words have their own test. */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"VECTORS", "STOP"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"VECTORS", "STOP"})
     void aFamilyParsesItsOwnLineWithAndWithoutOptionalParameters(FamilySyntax syntax) {
         String full = syntax.usage().replaceAll("[\\[\\]]", "");
         assertThat(family(full).line()).isEqualTo(full);

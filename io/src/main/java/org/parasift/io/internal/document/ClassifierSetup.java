@@ -1,12 +1,12 @@
 package org.parasift.io.internal.document;
-import org.parasift.io.internal.record.RecordCells;
-import java.util.Map;
 
 import java.util.List;
+import java.util.Map;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.press.PressExports;
+import org.parasift.io.internal.record.RecordCells;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -18,7 +18,7 @@ record ClassifierSetup(String id, Article article, Origin origin) {
         ArticleContext own = ArticleContext.of(article)
                 .withTitle(fields::title)
                 .withSite(fields::site)
-.withColumns(() -> origin.first().map(RecordCells::of).orElse(Map.of()))
+                .withColumns(() -> origin.first().map(RecordCells::of).orElse(Map.of()))
                 .withTemplateSite(fields.templateSiteSupplier());
         if (origin.format() == Format.LINES && isPartOfLine()) {
             return own.withExportedBody(article.paragraphs()); // the layout rules must not see the labels either

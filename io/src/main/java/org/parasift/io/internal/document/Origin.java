@@ -98,7 +98,17 @@ public record Origin(
     public Origin withBytes(byte[] bytes) {
         String encoded = Base64.getEncoder().encodeToString(bytes);
         return new Origin(
-                file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, encoded, qualifiedId);
+                file,
+                folder,
+                format,
+                byteOrderMark,
+                encoding,
+                records,
+                paragraphs,
+                page,
+                structure,
+                encoded,
+                qualifiedId);
     }
 
     /** Returns a copy with this subfolder, which has a slash after each name. */
@@ -110,7 +120,17 @@ public record Origin(
     /** Returns a copy for an article whose own id other records have too. */
     public Origin withQualifiedId(QualifiedId id) {
         return new Origin(
-                file, folder, format, byteOrderMark, encoding, records, paragraphs, page, structure, line, Optional.of(id));
+                file,
+                folder,
+                format,
+                byteOrderMark,
+                encoding,
+                records,
+                paragraphs,
+                page,
+                structure,
+                line,
+                Optional.of(id));
     }
 
     /** Returns the qualified id, or else the given one. */
@@ -189,7 +209,17 @@ public record Origin(
 
     private Origin with(Optional<WebPage> newPage, Optional<Outline> outline) {
         return new Origin(
-                file, folder, format, byteOrderMark, encoding, records, paragraphs, newPage, outline, line, qualifiedId);
+                file,
+                folder,
+                format,
+                byteOrderMark,
+                encoding,
+                records,
+                paragraphs,
+                newPage,
+                outline,
+                line,
+                qualifiedId);
     }
 
     /**

@@ -47,7 +47,7 @@ public final class UniqueIds {
             return Optional.of(new QualifiedId(own, position, inFolders.add(folder + '\0' + own)));
         }
         boolean remembers = seen.size() < capacity || isListed.test(own);
- boolean isRepeated = remembers ? !seen.add(own) : seen.contains(own);
+        boolean isRepeated = remembers ? !seen.add(own) : seen.contains(own);
         return isRepeated ? Optional.of(new QualifiedId(own, position, false)) : Optional.empty();
     }
 }

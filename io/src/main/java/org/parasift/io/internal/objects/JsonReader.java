@@ -197,7 +197,10 @@ public final class JsonReader extends DataReader {
             throw e;
         }
         if (wrappers.mayBeWrapper(line, found)
-                && unwrap(line, found.text() == null && wrappers.isEmptyPage(found.object().tree()))) {
+                && unwrap(
+                        line,
+                        found.text() == null
+                                && wrappers.isEmptyPage(found.object().tree()))) {
             return;
         }
         boolean describes = mayDescribeWrappers(line, found);
@@ -275,7 +278,8 @@ public final class JsonReader extends DataReader {
             String body = strict.decode(window.bytes(), window.start(), objects.end(), 0);
             String line = JsonObject.onOneLine(body);
             fields.parse(line);
-            return records.failed(wrong, null, new JsonObject(line, "", 0, 0, "", excerpts.take(body, false), Optional.empty()));
+            return records.failed(
+                    wrong, null, new JsonObject(line, "", 0, 0, "", excerpts.take(body, false), Optional.empty()));
         } catch (MalformedDataException e) {
             return broken(wrong, null);
         }

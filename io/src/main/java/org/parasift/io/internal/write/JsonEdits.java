@@ -69,7 +69,8 @@ final class JsonEdits {
             return object.substring(0, member.valueStart()) + results + object.substring(member.end());
         }
         String renamed = object.substring(0, member.start())
-                + JsonObject.quote(displacedName(members.stream().map(JsonSpan::name).toList()))
+                + JsonObject.quote(
+                        displacedName(members.stream().map(JsonSpan::name).toList()))
                 + object.substring(member.start() + KEY.length());
         return append(renamed, results);
     }

@@ -79,8 +79,8 @@ final class RegularTable {
             return List.of(row);
         }
         if (document instanceof InputDocument.Text text && origin.records().isEmpty()) {
-            return List.of(TableRow.of(
-                    new TreeMap<>(Map.of("id", text.ownId(), "text", text.article().text()))));
+            return List.of(TableRow.of(new TreeMap<>(
+                    Map.of("id", text.ownId(), "text", text.article().text()))));
         }
         boolean isPlaceholder = document instanceof InputDocument.Failed
                 && origin.row().isEmpty()

@@ -410,7 +410,9 @@ class WarcDocumentsTest {
                                 bytes("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\nHTTP/1.1 200 OK\r\n\r\n"),
                                 page("Story."))));
         try (WarcDocuments documents = new WarcDocuments(
-                new ByteArrayInputStream(crawl), new FolderFiles.Entry("c.warc", ""), ReadSettings.DEFAULT.withLargestRecord(1000))) {
+                new ByteArrayInputStream(crawl),
+                new FolderFiles.Entry("c.warc", ""),
+                ReadSettings.DEFAULT.withLargestRecord(1000))) {
             assertThat(texts(documents)).containsExactly("u: Story.");
         }
     }

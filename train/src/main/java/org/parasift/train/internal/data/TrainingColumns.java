@@ -1,7 +1,7 @@
 package org.parasift.train.internal.data;
-import java.util.List;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,7 +77,8 @@ public final class TrainingColumns {
                 changes.getOrDefault(Field.TEXT, old.text()),
                 changes.getOrDefault(Field.KIND, old.kind()),
                 changes.getOrDefault(Field.SURE, old.sure()),
-                changes.getOrDefault(Field.SITE, old.site()), old.features());
+                changes.getOrDefault(Field.SITE, old.site()),
+                old.features());
         return new CorpusOptions(
                 columns,
                 options.encoding(),

@@ -22,7 +22,8 @@ public sealed interface Margin {
     }
 
     static Margin of(MultiLabelModel model) {
-        return new SeveralLabels(model.labels(), model.threshold(), model.thresholds(), model.predictsAtLeastOneLabel());
+        return new SeveralLabels(
+                model.labels(), model.threshold(), model.thresholds(), model.predictsAtLeastOneLabel());
     }
 
     /** Returns the margin of a prediction, given its labels and the probability of any label. */

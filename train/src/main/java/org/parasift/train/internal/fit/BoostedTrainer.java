@@ -95,7 +95,8 @@ final class BoostedTrainer {
         }
         Session session = new Session(model);
         TribuoExport.requireParity(trained, dataset, labels, row -> {
-            session.open(examples.get(row).article(), examples.get(row).metadata().columns());
+            session.open(
+                    examples.get(row).article(), examples.get(row).metadata().columns());
             session.classify(examples.get(row).paragraph());
             double[] probabilities = new double[labels.size()];
             Arrays.setAll(probabilities, session::probability);
@@ -151,7 +152,7 @@ final class BoostedTrainer {
             Example example = examples.get(r);
             if (r == 0 || !examples.get(r - 1).article().equals(example.article())) {
                 page.open(example.article(), extractor.tokenizer());
- page.setCells(example.metadata().columns());
+                page.setCells(example.metadata().columns());
             }
             action.accept(page, example);
         }

@@ -38,7 +38,7 @@ final class KeyNaming {
             if (!example.article().equals(open)) {
                 open = example.article();
                 page.open(open, extractor.tokenizer());
- page.setCells(example.metadata().columns());
+                page.setCells(example.metadata().columns());
             }
             KeyNames own = new KeyNames();
             extractor.extract(page, example.paragraph(), own);

@@ -162,7 +162,7 @@ public final class MatrixExtractor {
             Example example = examples.get(r);
             if (group[r] == r) {
                 page.open(example.article(), extractor.tokenizer());
- page.setCells(example.metadata().columns());
+                page.setCells(example.metadata().columns());
             }
             extractor.extract(page, example.paragraph(), vector);
             rows.add(copy(vector));

@@ -64,8 +64,8 @@ public final class WordRanking {
     public static ModelImpl addTo(Model model, List<Example> examples) {
         ModelImpl own = ModelImpl.of(model);
         List<String> labels = own.labels();
-        IntFunction<List<Integer>> labelsOfRow =
-                row -> List.of(Collections.binarySearch(labels, examples.get(row).label()));
+        IntFunction<List<Integer>> labelsOfRow = row ->
+                List.of(Collections.binarySearch(labels, examples.get(row).label()));
         if (examples.stream().map(Example::label).distinct().count() < 2) {
             return own;
         }
@@ -163,7 +163,8 @@ public final class WordRanking {
     }
 
     private static boolean beginsArticle(List<Row> rows, int i) {
-        return i == 0 || !rows.get(i).example.article().equals(rows.get(i - 1).example.article());
+        return i == 0
+                || !rows.get(i).example.article().equals(rows.get(i - 1).example.article());
     }
 
     /** Explains rows by a news model. Its terms other than words are in nearly every explanation, so they are left out. */
@@ -185,8 +186,8 @@ public final class WordRanking {
             }
             double[] contributions =
                     terms.values().stream().mapToDouble(Double::doubleValue).toArray();
-            explained.add(
-                    new Explained(List.copyOf(terms.keySet()), Map.of(rows.get(i).labels.getFirst(), contributions)));
+            explained.add(new Explained(
+                    List.copyOf(terms.keySet()), Map.of(rows.get(i).labels.getFirst(), contributions)));
         }
         return explained;
     }
@@ -195,8 +196,8 @@ public final class WordRanking {
     private static boolean hasContentWord(String term) {
         return term.startsWith(TextTerms.WORD)
                 && Stream.of(term.substring(TextTerms.WORD.length()).split(" "))
-                        .anyMatch(word -> !STOP_WORDS.contains(word)
-                                && word.codePoints().anyMatch(Character::isLetterOrDigit));
+                        .anyMatch(word ->
+                                !STOP_WORDS.contains(word) && word.codePoints().anyMatch(Character::isLetterOrDigit));
     }
 
     /** Returns a key for counting a term. That of a single word is its feature's, by which a public word is recognized. */

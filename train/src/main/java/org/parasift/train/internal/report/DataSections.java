@@ -90,8 +90,7 @@ record DataSections(ReportData report) {
                         NumberFormats.score(of.f1()),
                         NumberFormats.grouped(of.support()))));
         String f1 = report.scoresLabels() && report.removals().isPresent() ? "label F1" : "F1";
-        View perLabel = View.table(
-                List.of("label", "precision", "recall", f1, "rows"), rows);
+        View perLabel = View.table(List.of("label", "precision", "recall", f1, "rows"), rows);
         List<List<String>> rules = new ArrayList<>();
         rules.add(rule("this model", scores));
         report.evaluation().baselines().forEach((name, of) -> rules.add(rule(name, of)));

@@ -22,7 +22,9 @@ record FeatureSection(ReportData report) {
                 labels.add(View.of("label", label).and("bars", bars(terms)));
             }
         }
-        return labels.isEmpty() ? View.of("unnamed", true) : View.of("linear", true).and("labels", labels);
+        return labels.isEmpty()
+                ? View.of("unnamed", true)
+                : View.of("linear", true).and("labels", labels);
     }
 
     private static List<View> bars(List<Term> terms) {

@@ -95,8 +95,8 @@ public record Report(
     }
 
     private String html(Optional<Outcome.SingleLabel> run) {
-        Optional<ModelSelection> removals = run.flatMap(own ->
-                own instanceof Outcome.FineTuning tuning ? Optional.of(tuning.removals()) : Optional.empty());
+        Optional<ModelSelection> removals = run.flatMap(
+                own -> own instanceof Outcome.FineTuning tuning ? Optional.of(tuning.removals()) : Optional.empty());
         DataSections data = new DataSections(this);
         ChartSections charts = new ChartSections(this);
         DecisionPolicy policy = model.policy();
@@ -114,7 +114,9 @@ public record Report(
                 .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
                 .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
                 .and("suggestions", CorpusChecks.suggestionWarning(corpus))
-                .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view(removals)))
+                .and(
+                        "selection",
+                        selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view(removals)))
                 .and("run", run.map(own -> new RunSection(own).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())

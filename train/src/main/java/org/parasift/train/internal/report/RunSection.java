@@ -55,8 +55,7 @@ record RunSection(Outcome.SingleLabel run) {
         RowIds ids = new RowIds(tuning.corpus());
         List<View> rows = tuning.leftOut().stream()
                 .limit(LEFT_OUT_ROWS)
-                .map(row -> View.of("id", ids.withoutFolders(row))
-                        .and("text", Html.cut(row.text(), TEXT_CHARS)))
+                .map(row -> View.of("id", ids.withoutFolders(row)).and("text", Html.cut(row.text(), TEXT_CHARS)))
                 .toList();
         return rows.isEmpty()
                 ? Optional.empty()

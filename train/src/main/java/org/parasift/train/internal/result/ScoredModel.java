@@ -133,10 +133,9 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
             return Optional.empty();
         }
         int named = Math.min(NAMED_LABELS, missed.size());
-        return Optional.of(
-                "the model misses most held-out rows labelled " + String.join(", ", missed.subList(0, named))
-                        + (named < missed.size() ? " and " + (missed.size() - named) + " more" : "")
-                        + ". For a higher recall, label more such rows, or lower that label's threshold.");
+        return Optional.of("the model misses most held-out rows labelled " + String.join(", ", missed.subList(0, named))
+                + (named < missed.size() ? " and " + (missed.size() - named) + " more" : "")
+                + ". For a higher recall, label more such rows, or lower that label's threshold.");
     }
 
     /** Returns the warnings that depend only on the data. */

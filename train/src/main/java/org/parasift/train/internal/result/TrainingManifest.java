@@ -96,7 +96,7 @@ public final class TrainingManifest {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }
         manifest.put("recipe", recipe.toString());
- manifest.putAll(TrainingColumns.ofFeatures(recipe.columnNames()));
+        manifest.putAll(TrainingColumns.ofFeatures(recipe.columnNames()));
         recipe.encoder()
                 .ifPresent(encoder -> manifest.putAll(encoder.reference().manifest()));
         manifest.put("scores.heldOut", split.name() + ", " + split.folds() + " folds of " + split.groups() + " groups");

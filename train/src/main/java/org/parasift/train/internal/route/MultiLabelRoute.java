@@ -1,5 +1,4 @@
 package org.parasift.train.internal.route;
-import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,6 +23,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
+import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.eval.Interrupts;
@@ -76,7 +76,9 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
      */
     @Override
     public Outcome.MultiLabel train(Progress progress) {
-        List<Candidate> candidates = new Candidates(Candidates.of(corpus, options), List.of()).with(ColumnFeatures.learn(corpus.texts())).all();
+        List<Candidate> candidates = new Candidates(Candidates.of(corpus, options), List.of())
+                .with(ColumnFeatures.learn(corpus.texts()))
+                .all();
         Split split = split();
         int steps = PER_CANDIDATE * candidates.size() + 1;
         List<Tried> tried = new ArrayList<>();

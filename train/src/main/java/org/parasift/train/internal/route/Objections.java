@@ -49,7 +49,8 @@ record Objections(String baseName, CleaningLabels labels, SamplingUnits units, l
         if (excess < REVERSED || excess < STANDARD_ERRORS * standardError) {
             return Optional.empty();
         }
-        return Optional.of("the labels seem reversed: the " + baseName + " model finds " + labels.spam() + " in " + inStory + " of "
+        return Optional.of("the labels seem reversed: the " + baseName + " model finds " + labels.spam() + " in "
+                + inStory + " of "
                 + story + " rows labelled " + labels.story() + ", but in " + inSpam + " of " + spam + " labelled "
                 + labels.spam() + ". Label the story " + labels.story() + ", and what should be removed "
                 + labels.spam());

@@ -1,5 +1,4 @@
 package org.parasift.train.internal.route;
-import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.ArticleLabels;
+import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -51,7 +51,8 @@ public final class Routes {
         }
         Optional<String> forTuning = options.fineTuningOption();
         boolean hasColumns = !ColumnFeatures.names(data.corpus()).isEmpty();
- Optional<String> forScratch = options.scratchOption().or(() -> hasColumns ? Optional.of("--feature-column") : Optional.empty());
+        Optional<String> forScratch =
+                options.scratchOption().or(() -> hasColumns ? Optional.of("--feature-column") : Optional.empty());
         if (forTuning.isPresent() && forScratch.isPresent()) {
             throw new IllegalStateException(
                     forTuning.get() + " applies to fine-tuning and cannot be combined with " + forScratch.get());
@@ -64,7 +65,10 @@ public final class Routes {
         }
         if (options.staysInTribuoFormat()) {
             if (hasColumns) {
-                throw CorpusChecks.invalid(corpus, "feature columns with a model in Tribuo's format", "a linear or XGBoost trainer, and the suffix .psm");
+                throw CorpusChecks.invalid(
+                        corpus,
+                        "feature columns with a model in Tribuo's format",
+                        "a linear or XGBoost trainer, and the suffix .psm");
             }
             return new TribuoRoute(corpus, options);
         }

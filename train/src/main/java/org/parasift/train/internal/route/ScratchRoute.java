@@ -42,7 +42,9 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
     @Override
     public Outcome.FromScratch train(Progress progress) {
         Corpus corpus = data.corpus();
-        Candidates.Selected selected = Candidates.of(corpus, options).with(ColumnFeatures.learn(corpus)).select(corpus, () -> options.split(corpus), options, progress.part(0, CROSS_VALIDATION, STEPS));
+        Candidates.Selected selected = Candidates.of(corpus, options)
+                .with(ColumnFeatures.learn(corpus))
+                .select(corpus, () -> options.split(corpus), options, progress.part(0, CROSS_VALIDATION, STEPS));
         selected.training().fitted().forEach(fold -> progress.fold(fold.model(), fold.predictions()));
         progress.step("completing the model", CROSS_VALIDATION, STEPS);
         ScoredModel scored = selected.training()

@@ -40,7 +40,8 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
         manifest.put("base", base.name());
         manifest.put("seed", Long.toString(options.seed()));
         if (corpus.standalone()) {
-            // Evaluations leave these articles out. The prefix keeps them apart from the texts that a model was trained on.
+            // Evaluations leave these articles out. The prefix keeps them apart from the texts that a model was trained
+            // on.
             manifest.put("corrections." + TrainedOn.TEXTS, TrainedOn.hashesOfTexts(corpus));
         }
         progress.step("writing", 2, STEPS);

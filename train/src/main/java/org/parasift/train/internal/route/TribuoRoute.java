@@ -58,7 +58,8 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
             }
             return new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold));
         });
-        ThresholdChoice thresholds = ThresholdChoice.of(folds, labels, options.labels().suitedTo(corpus));
+        ThresholdChoice thresholds =
+                ThresholdChoice.of(folds, labels, options.labels().suitedTo(corpus));
         Evaluation evaluation = Evaluation.of(labels, corpus, thresholds.predictions());
         DetachedThresholds detached = new DetachedThresholds(thresholds, labels);
         detached.warning(folds).ifPresent(warnings::add);

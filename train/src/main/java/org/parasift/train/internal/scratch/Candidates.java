@@ -1,11 +1,10 @@
 package org.parasift.train.internal.scratch;
-import java.util.function.UnaryOperator;
-import org.parasift.train.internal.data.ColumnFeatures;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
@@ -16,6 +15,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;

@@ -91,14 +91,12 @@ public final class DefaultSettings {
 
     /** Gives the names that the default learner reports, such as {@code texts+vectors}, the features that it would use. */
     static NamedRecipe sizedFor(Corpus corpus, NamedRecipe given) {
-        Recipe recipe =
-                switch (given.name()) {
-                    case "texts" + Recipe.WITH_VECTORS ->
-                        withVectors(Recipe.texts(), corpus.counted(), VectorTable.builtIn());
-                    case "articles" + Recipe.WITH_VECTORS ->
-                        withVectors(Recipe.articles(), corpus.counted(), VectorTable.builtIn());
-                    default -> given.recipe();
-                };
+        Recipe recipe = switch (given.name()) {
+            case "texts" + Recipe.WITH_VECTORS -> withVectors(Recipe.texts(), corpus.counted(), VectorTable.builtIn());
+            case "articles" + Recipe.WITH_VECTORS ->
+                withVectors(Recipe.articles(), corpus.counted(), VectorTable.builtIn());
+            default -> given.recipe();
+        };
         return new NamedRecipe(given.name(), recipe);
     }
 

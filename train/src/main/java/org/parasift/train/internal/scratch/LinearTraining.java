@@ -148,7 +148,8 @@ public record LinearTraining(
         int spam = model.labels().indexOf(policy.dropLabel());
         Model ruled = model;
         if (spam >= 0) {
-            double drop = thresholds.thresholds().dropThreshold(spam, model.labels().size());
+            double drop =
+                    thresholds.thresholds().dropThreshold(spam, model.labels().size());
             ruled = model.withPolicy(new DecisionPolicy(policy.dropLabel(), Math.min(policy.review(), drop), drop));
         }
         return labels.dropLabels().isEmpty() ? ruled : ruled.withDropLabels(labels.dropLabels());

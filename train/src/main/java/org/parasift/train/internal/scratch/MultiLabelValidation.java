@@ -69,7 +69,9 @@ public record MultiLabelValidation(
                 calibration,
                 MultiLabelScores.of(actual, predicted),
                 () -> HeldOutPredictions.of(
-                        corpus.labels(), corpus, text -> predict(corpus, calibration, validated.heldOut()[text])));
+                        corpus.labels(),
+                        corpus,
+                        text -> predict(corpus, calibration, validated.heldOut()[text])));
     }
 
     /** Returns the measure by which thresholds and candidates are selected: the mean of micro and macro F1. */

@@ -25,7 +25,11 @@ public record FollowedLabels(String counts, List<LabelAgreement.Unfollowed> miss
         LabelAgreement trained = new LabelAgreement(run.model(), rows);
         return start.isComplete() && trained.isComplete()
                 ? Optional.empty()
-                : Optional.of(of(trained, start, run.base().name(), CleaningLabels.of(run.base().model())));
+                : Optional.of(of(
+                        trained,
+                        start,
+                        run.base().name(),
+                        CleaningLabels.of(run.base().model())));
     }
 
     public static FollowedLabels of(

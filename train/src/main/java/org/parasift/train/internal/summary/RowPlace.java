@@ -10,7 +10,9 @@ public final class RowPlace {
 
     /** Returns {@code FILE:LINE}, or the name of a text that is a file of its own. */
     public static String of(Corpus corpus, Example row) {
-        return row.line() > 0 ? corpus.fileOf(row) + ":" + row.line() : row.article().id();
+        return row.line() > 0
+                ? corpus.fileOf(row) + ":" + row.line()
+                : row.article().id();
     }
 
     /** Returns the place and the start of the text, on one line. */

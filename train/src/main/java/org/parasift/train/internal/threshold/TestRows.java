@@ -30,7 +30,8 @@ public record TestRows(Corpus corpus, List<Example> rows, List<String> excluded,
         return of(
                 corpus,
                 List.copyOf(leaked),
-                models.stream().anyMatch(model -> !TrainedOn.files(model, corpus).isEmpty()));
+                models.stream()
+                        .anyMatch(model -> !TrainedOn.files(model, corpus).isEmpty()));
     }
 
     /** Does the same for a multi-label model. */

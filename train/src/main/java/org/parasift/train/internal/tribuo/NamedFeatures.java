@@ -1,17 +1,17 @@
 package org.parasift.train.internal.tribuo;
-import org.parasift.features.internal.sparse.IdfTable;
-import org.parasift.features.Idf;
-import org.parasift.features.FeatureExtractor;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.Idf;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.KeyNames;
 import org.tribuo.Feature;
 

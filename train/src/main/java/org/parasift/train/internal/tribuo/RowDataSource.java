@@ -1,5 +1,4 @@
 package org.parasift.train.internal.tribuo;
-import org.parasift.features.FeatureExtractor;
 
 import com.oracle.labs.mlrg.olcut.provenance.ObjectProvenance;
 import com.oracle.labs.mlrg.olcut.provenance.Provenance;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import org.parasift.features.FeatureExtractor;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -56,7 +56,11 @@ public final class RowDataSource implements DataSource<Label> {
     }
 
     private RowDataSource(
-            Corpus corpus, List<org.parasift.train.corpus.Example> rows, String recipe, Extractor extractor, LongPredicate selected) {
+            Corpus corpus,
+            List<org.parasift.train.corpus.Example> rows,
+            String recipe,
+            Extractor extractor,
+            LongPredicate selected) {
         this.selected = selected;
         this.rows = rows.stream().filter(row -> row.isCounted()).toList();
         this.extractor = extractor;

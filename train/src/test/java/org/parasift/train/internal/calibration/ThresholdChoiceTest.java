@@ -93,7 +93,8 @@ class ThresholdChoiceTest {
                 double[] probabilities = row.probabilities().stream()
                         .mapToDouble(Double::doubleValue)
                         .toArray();
-                actualOrPredicted[SimulatedPredictions.labels(12).indexOf(row.example().label())]++;
+                actualOrPredicted[
+                        SimulatedPredictions.labels(12).indexOf(row.example().label())]++;
                 actualOrPredicted[candidates.get(step).select(probabilities)]++;
             }
             assertThat(counts.actualOrPredicted[step]).isEqualTo(actualOrPredicted);

@@ -31,8 +31,8 @@ class DoubtfulRowsTest {
                     .mapToObj(i -> new Row(i, random.nextInt(40), random.nextInt(30)))
                     .toList();
             DoubtfulRows<Row> selection = new DoubtfulRows<>(Map.of(), List.of(), 1 + seed);
-            rows.forEach(row ->
-                    selection.offer(row, text((row.position() % 2 == 0 ? "Text " : "text") + row.text()), row.margin()));
+            rows.forEach(row -> selection.offer(
+                    row, text((row.position() % 2 == 0 ? "Text " : "text") + row.text()), row.margin()));
             Set<Integer> seen = new HashSet<>();
             List<Row> expected = rows.stream()
                     .sorted(Comparator.comparingDouble(Row::margin))

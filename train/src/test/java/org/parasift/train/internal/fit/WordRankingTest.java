@@ -95,7 +95,8 @@ class WordRankingTest {
 
     @Test
     void aWordThatTrainingNeverSawIsCreditedWithItsVector() {
-        Explanation why = ParagraphClassifier.of(fit(VECTORS, TrainerSpec.USUAL)).explainText("a football");
+        Explanation why =
+                ParagraphClassifier.of(fit(VECTORS, TrainerSpec.USUAL)).explainText("a football");
         assertThat(why.label()).isEqualTo("sport");
         assertThat(why.strongest(1).getFirst().feature()).isEqualTo("word:football");
     }
@@ -119,7 +120,9 @@ class WordRankingTest {
                 ParagraphClassifier.of(Fitter.fit(ROWS.subList(0, 6), Recipe.texts(), TrainerSpec.USUAL, 1));
         Explanation money = classifier.explainText("a goal", "money");
         assertThat(money.label()).isEqualTo("money");
-        assertThat(money.score()).isNegative().isEqualTo(-classifier.explainText("a goal", "sport").score());
+        assertThat(money.score())
+                .isNegative()
+                .isEqualTo(-classifier.explainText("a goal", "sport").score());
         assertThat(money.verdict().toString()).matches("sport 0\\.\\d+");
     }
 
@@ -154,7 +157,8 @@ class WordRankingTest {
 
     @Test
     void aModelWithoutARankingListsWordsByTheirWeights() {
-        assertThat(words(fit(VECTORS, TrainerSpec.USUAL).strongestWords("money")).subList(0, 3))
+        assertThat(words(fit(VECTORS, TrainerSpec.USUAL).strongestWords("money"))
+                        .subList(0, 3))
                 .contains("bank");
     }
 

@@ -29,8 +29,8 @@ class LabelTunerTest {
             .toList();
     private final Corpus corpus = new Corpus(
             "sample", "sample", true, rows.stream().map(Example::article).toList(), rows, new TreeMap<>(), 0);
-    private final SamplingUnits units = new SamplingUnits(
-            "text", IntStream.range(0, ROWS).boxed().collect(Collectors.toMap(i -> "t" + i, i -> i)));
+    private final SamplingUnits units =
+            new SamplingUnits("text", IntStream.range(0, ROWS).boxed().collect(Collectors.toMap(i -> "t" + i, i -> i)));
 
     /** The probabilities are uniform and calibrated, so a threshold t has the precision (1 + t) / 2 and the recall 1 - t * t. */
     private ThresholdTrial sample(Random random) {

@@ -130,7 +130,7 @@ public final class ModelSections {
         ModelImpl own = ModelImpl.of(model);
         int version = Math.max(own.engine().formatVersion(), own.metadata().formatVersion());
         version = Math.max(version, own.recipe().formatVersion());
- return own.templates().isEmpty() ? version : Math.max(version, TEMPLATES_VERSION);
+        return own.templates().isEmpty() ? version : Math.max(version, TEMPLATES_VERSION);
     }
 
     private static void writeSections(ModelImpl model, ModelWriter out) throws IOException {

@@ -1,5 +1,4 @@
 package org.parasift.classify.internal.parts.multilabel;
-import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.Reason;
@@ -234,7 +234,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         Scratch own = scratch.get();
         own.page().open(ParagraphSplitter.trim(text), extractor.tokenizer());
         own.page().setCells(cells);
- extractor.extract(own.page(), 0, own.features());
+        extractor.extract(own.page(), 0, own.features());
         return own;
     }
 
@@ -251,7 +251,8 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         if (!rule.fixed().isEmpty()) {
             return ThresholdSection.VERSION;
         }
-        return Math.max(recipe.formatVersion(), recipe.encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION);
+        return Math.max(
+                recipe.formatVersion(), recipe.encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION);
     }
 
     private void writeSections(ModelWriter file) throws IOException {
@@ -316,6 +317,8 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     }
 
     private double[] probabilities(String text) {
-        return Arrays.stream(weights.scores(extract(text, Map.of()).features())).map(this::probability).toArray();
+        return Arrays.stream(weights.scores(extract(text, Map.of()).features()))
+                .map(this::probability)
+                .toArray();
     }
 }

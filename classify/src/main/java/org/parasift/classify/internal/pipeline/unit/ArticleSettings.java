@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.pipeline.unit;
-import java.util.Map;
 
+import java.util.Map;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.features.internal.learned.LineMemory;
 
@@ -46,6 +46,9 @@ public record ArticleSettings(long site, long literalSite, String title, Map<Str
 
     /** Returns whether an article has the same scores and topic under other settings. */
     public boolean givesSameScores(ArticleSettings other) {
-        return site == other.site && literalSite == other.literalSite && title.equals(other.title) && cells.equals(other.cells);
+        return site == other.site
+                && literalSite == other.literalSite
+                && title.equals(other.title)
+                && cells.equals(other.cells);
     }
 }
