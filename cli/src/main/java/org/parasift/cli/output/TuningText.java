@@ -20,17 +20,11 @@ public final class TuningText {
     /** A fall in recall or precision of this size gets a warning. */
     private static final double NOTABLE = 0.05;
 
-    private static final List<String> METRICS = List.of(
-            "drop threshold",
-            "review threshold",
-            "on-topic recall",
-            "spam recall",
-            "spam precision",
-            "spam F1",
-            "rows dropped",
-            "rows to review");
+    private final RemovalNames names;
 
-    private TuningText() {}
+    public TuningText(RemovalNames names) {
+        this.names = names;
+    }
 
     /**
      * Formats the target, the metrics before and after tuning, and the guarantee.
@@ -39,13 +33,13 @@ public final class TuningText {
      * @param own whether the model's existing thresholds were kept
      * @param known whether the model was trained on the data
      */
-    public static String of(Corpus corpus, Evaluation evaluation, Tuning tuning, boolean own, boolean known) {
+    public String of(Corpus corpus, Evaluation evaluation, Tuning tuning, boolean own, boolean known) {
         Decisions after = tuning.decisions();
         Tuning.Units units = tuning.units();
         boolean excluded = !evaluation.leaked().isEmpty() && !evaluation.onTrainingData();
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
                 + NumberFormats.count(after.rest() + after.spam(), corpus.standalone() ? "text" : "paragraph")
-                + " (" + after.spam() + " spam)"
+                + " (" + after.spam() + " " + names.removed() + ")"
                 + (corpus.standalone() ? "" : " in " + NumberFormats.count(tuning.articles(), "article"))
                 + (units.name().equals("site") ? " from " + NumberFormats.count(units.all(), "site") : "")
                 + (excluded ? "\nexcluded  " + Figures.trainedOn("the model", corpus, evaluation.leaked()) : "")
@@ -56,15 +50,16 @@ public final class TuningText {
                 .orElse(List.of());
         List<String> now = column(tuning.policy(), after);
         List<List<String>> table = new ArrayList<>(List.of(List.of("", "before", "after")));
-        for (int i = 0; i < METRICS.size(); i++) {
-            table.add(List.of(METRICS.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
+        List<String> metrics = metrics();
+ for (int i = 0; i < metrics.size(); i++) {
+ table.add(List.of(metrics.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
         }
         TextTable.append(text, table);
         text.append("\n" + bound(tuning, known) + "\nresult    " + result(tuning, own, known) + "\n");
         evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
-            text.append(warning("on-topic recall", before.kept(), after.kept()));
-            text.append(warning("spam recall", before.recall(), after.recall()));
-            text.append(warning("spam precision", before.dropped() == 0 ? 0 : before.precision(), after.precision()));
+            text.append(warning(names.kept() + " recall", before.kept(), after.kept()));
+            text.append(warning(names.removed() + " recall", before.recall(), after.recall()));
+            text.append(warning(names.removed() + " precision", before.dropped() == 0 ? 0 : before.precision(), after.precision()));
         });
         return text.toString();
     }
@@ -75,10 +70,10 @@ public final class TuningText {
      * @param best the result for the highest supported target, if there is one
      * @param byArticle whether the target is supported by article, though not by site
      */
-    public static String alternatives(Optional<Tuning> best, boolean byArticle) {
+    public String alternatives(Optional<Tuning> best, boolean byArticle) {
         return best.map(other -> "best      " + option(other.goal()) + " is supported: drop threshold "
-                                + other.policy().drop() + ", on-topic recall "
-                                + percent(other.decisions().kept()) + ", spam recall "
+                                + other.policy().drop() + ", " + names.kept() + " recall "
+                                + percent(other.decisions().kept()) + ", " + names.removed() + " recall "
                                 + percent(other.decisions().recall()) + ", precision "
                                 + percent(other.decisions().precision()) + "\n")
                         .orElse("")
@@ -106,17 +101,29 @@ public final class TuningText {
         return (goal instanceof Tuning.MinKept ? "--min-kept " : "--min-precision ") + NumberFormats.plain(share(goal));
     }
 
-    private static String target(Tuning.Goal goal) {
+    private String target(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {
-            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per on-topic row dropped, "
-                    + NumberFormats.plain(cost.fn()) + " per spam row kept";
+            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row dropped, "
+                    + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row kept";
         }
-        return (goal instanceof Tuning.MinKept ? "on-topic recall" : "spam precision") + " of at least "
+        return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision") + " of at least "
                 + percent(share(goal));
     }
 
     private static double share(Tuning.Goal goal) {
         return goal instanceof Tuning.MinKept kept ? kept.share() : ((Tuning.MinPrecision) goal).share();
+    }
+
+    private List<String> metrics() {
+        return List.of(
+                "drop threshold",
+                "review threshold",
+                names.kept() + " recall",
+                names.removed() + " recall",
+                names.removed() + " precision",
+                names.removed() + " F1",
+                "rows dropped",
+                "rows to review");
     }
 
     private static List<String> column(DecisionPolicy policy, Decisions counts) {
@@ -138,7 +145,7 @@ public final class TuningText {
     }
 
     /** States the guarantee, if there is one. Everything else is an estimate. */
-    private static String bound(Tuning tuning, boolean known) {
+    private String bound(Tuning tuning, boolean known) {
         if (tuning.goal() instanceof Tuning.LeastCost cost) {
             Decisions rows = tuning.decisions();
             return String.format(
@@ -149,9 +156,9 @@ public final class TuningText {
         }
         double target = share(tuning.goal());
         return tuning.supported() && !known
-                ? "bound     " + tuning.boundedMetric() + " is at least " + percent(target) + " with 95% confidence"
+                ? "bound     " + names.inMetric(tuning.boundedMetric()) + " is at least " + percent(target) + " with 95% confidence"
                         + "\nestimate  the figures in the table, which count all rows together"
-                : "estimate  all figures; the approximate lower bound on the " + tuning.boundedMetric() + " is "
+                : "estimate  all figures; the approximate lower bound on the " + names.inMetric(tuning.boundedMetric()) + " is "
                         + percent(tuning.bound());
     }
 

@@ -68,7 +68,7 @@ public record CsvColumns(
      * @return a copy
      */
     public CsvColumns withFeatures(List<String> names) {
-        return new CsvColumns(article, paragraph, label, text, kind, sure, site, names);
+        return new CsvColumns(article, paragraph, label, text, kind, names.contains(sure) ? "" : sure, site, names);
     }
 
     /**

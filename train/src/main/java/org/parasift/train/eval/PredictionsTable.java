@@ -1,4 +1,5 @@
 package org.parasift.train.eval;
+import org.parasift.train.corpus.InputException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,6 +111,9 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
             add(columns, "article_id", row -> row.metadata().group());
         }
         for (String name : ColumnFeatures.names(corpus)) {
+            if (name.equalsIgnoreCase("text") || name.equalsIgnoreCase("label")) {
+                throw new InputException(corpus.file(), 0, "a feature column named '" + name + "', like a column of the predictions", "another name");
+            }
             add(columns, name, row -> row.metadata().columns().getOrDefault(name, ""));
         }
         addIfUsed(columns, rows, "kind", Example::kind);

@@ -1,4 +1,5 @@
 package org.parasift.cli.command.evaluation;
+import org.parasift.cli.output.RemovalNames;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.eval.Tuning;
-import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
  * Selects the drop and review thresholds of a model that has labels to remove, and reports them.
@@ -86,10 +86,11 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
                         ? RemovalPredictions.withThresholds(old, tuning.policy())
                         : withLabelThreshold(RemovalPredictions.withThresholds(old, tuning.policy())))
                 .withManifest(manifest(old, corpus, tuning, promised));
-        String text = TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)
-                + TuningText.alternatives(best, byArticle);
+        TuningText wording = new TuningText(RemovalNames.of(old));
+ String text = wording.of(corpus, evaluation, tuning, own.isPresent(), known)
+                + wording.alternatives(best, byArticle);
         return new TuningReport(
-                ModelImpl.of(old).isCleaner() ? CleaningLabels.of(old).inReport(text) : TuningText.ofClassifier(text),
+                ModelImpl.of(old).isCleaner() ? text : TuningText.ofClassifier(text),
                 () -> figures(corpus, old, tuning, evaluation, best),
                 Optional.of(writer.apply(tuned)),
                 promised || own.isPresent()

@@ -1,4 +1,5 @@
 package org.parasift.cli.command.evaluation;
+import org.parasift.cli.output.Figures;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -72,8 +73,10 @@ public final class TuneCommand extends BaseCommand {
     @Mixin
     private final ModelOption model = new ModelOption();
 
-    @ArgGroup
-    private @Nullable TuningGoal goal;
+    @ArgGroup(multiplicity = "0..*")
+ private List<TuningGoal> goals = new ArrayList<>();
+
+ private @Nullable TuningGoal goal;
 
     @Option(
             names = "--review",
@@ -111,6 +114,8 @@ public final class TuneCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+ check(goals.size() < 2, "name one target per run; for another label, tune the tuned model");
+ goal = goals.isEmpty() ? null : goals.getFirst();
         checkOptions();
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
@@ -144,7 +149,11 @@ public final class TuneCommand extends BaseCommand {
         OptionalDouble topic = ModelImpl.of(changed).topicModel().stream()
                 .mapToDouble(TopicModel::threshold)
                 .findFirst();
-        return stored(changed.thresholds(), topic, writer(changed));
+        TuningReport report = stored(changed.thresholds(), topic, writer(changed));
+        String cleaning = ModelImpl.of(changed).isCleaner()
+                ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n"
+                : "";
+        return new TuningReport(report.text() + cleaning, report.json(), report.tuned(), report.objection());
     }
 
     private TuningReport store(MultiLabelModel changed) {
@@ -214,7 +223,7 @@ public final class TuneCommand extends BaseCommand {
 
     private NoModelException withoutLabel(List<String> labels, String advice) {
         return new NoModelException(model.shown() + ": the target must name a label, as in --min-precision "
-                + ShellWords.line(List.of(labels.getLast() + "=0.9")) + " or --min-recall (the model has "
+                + ShellWords.line(List.of(labels.getLast() + "=0.9")) + ", or the same with --min-recall (the model has "
                 + LabelSpelling.list(labels) + advice + ")");
     }
 

@@ -78,7 +78,7 @@ public final class DataOptions extends ReadingOptions {
     private transient CommandSpec command = CommandSpec.create();
 
     public CsvColumns columns() {
-        return new CsvColumns(article(), paragraph(), label, text, kind, sure, site, features);
+        return new CsvColumns(article(), paragraph(), label, text, kind, sure, site).withFeatures(features);
     }
 
     /** Also reads these feature columns. */

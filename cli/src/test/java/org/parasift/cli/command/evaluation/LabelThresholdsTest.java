@@ -35,6 +35,36 @@ class LabelThresholdsTest {
         train("mail", List.of("spam", "ham"));
     }
 
+    @Test
+    void removalsAreNamedByTheModelsOwnLabels() {
+        for (String name : List.of("two", "three")) {
+            assertThat(use("tune", name, "--drop-label", "red", "--min-precision", "0.6").out())
+                    .contains("red precision of at least")
+                    .doesNotContain("spam", "on-topic");
+            assertThat(use("evaluate", name, "--drop-label", "red").out())
+                    .contains("\ndropped r")
+                    .doesNotContain("spam", "on-topic");
+        }
+    }
+
+    @Test
+    void theLastThresholdOfALabelAppliesInAnySpelling() {
+        Object[] options = {"--threshold", "red=0.8", "--threshold", "Red=0.2", "-o", file("last.psm")};
+        assertThat(run(options, "tune", "-m", file("three.psm")).out()).contains("threshold 0.2 for red");
+    }
+
+    @Test
+    void aSecondTargetIsRefused() {
+        assertThat(use("tune", "three", "--min-recall", "red=0.8", "--min-recall", "blue=0.8").err())
+                .contains("name one target per run");
+    }
+
+    @Test
+    void storingAThresholdInACleanerShowsWhatIsRemoved() {
+        Object[] options = {"--drop-label", "red", "--threshold", "blue=0.9", "-o", file("cleaner.psm")};
+        assertThat(run(options, "tune", "-m", file("two.psm")).out()).containsPattern("cleaning  .*drop from 0\\.1");
+    }
+
     private static void train(String name, List<String> cells, Object... options) throws IOException {
         table(name + "-train.csv", cells, 1);
         table(name + ".csv", cells, 2);

@@ -1,4 +1,5 @@
 package org.parasift.train.internal.report;
+import java.util.List;
 
 import java.util.Optional;
 import org.parasift.classify.Basis;
@@ -23,6 +24,7 @@ public final class CleaningSummary {
     private long blank;
     private long doubtfulParagraphs;
     private long doubtfulSegments;
+ private List<String> dropLabels = List.of();
 
     private static final class Counts {
         long articles;
@@ -80,7 +82,8 @@ public final class CleaningSummary {
             if (!isDoubtful(segment)) {
                 continue;
             }
-            Paragraph range = segment.paragraph();
+            dropLabels = CleaningResult.of(article).scoring().model().dropLabels();
+ Paragraph range = segment.paragraph();
             Paragraph line = article.verdicts().get(range.index()).paragraph();
             if (range.length() == line.length()) {
                 doubtfulParagraphs++;
@@ -143,6 +146,6 @@ public final class CleaningSummary {
         String paragraphs = doubtfulParagraphs == 0 ? "" : NumberFormats.count(doubtfulParagraphs, "paragraph");
         String segments = doubtfulSegments == 0 ? "" : NumberFormats.count(doubtfulSegments, "segment");
         String and = paragraphs.isEmpty() || segments.isEmpty() ? "" : " and ";
-        return Optional.of("kept " + paragraphs + and + segments + " that may be spam");
+        return Optional.of("kept " + paragraphs + and + segments + " that may be " + String.join(" or ", dropLabels));
     }
 }

@@ -1,4 +1,6 @@
 package org.parasift.train.internal.tuning;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
 
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +20,7 @@ public record UserThresholds(Map<String, Double> byLabel) {
     public static final UserThresholds NONE = new UserThresholds(Map.of());
 
     public UserThresholds {
-        byLabel = Collections.unmodifiableMap(new TreeMap<>(byLabel));
+        byLabel = Collections.unmodifiableMap(new LinkedHashMap<>(byLabel));
     }
 
     /** Adds or replaces a threshold, and throws {@link IllegalArgumentException} unless it is from 0 to 1. */
@@ -26,8 +28,9 @@ public record UserThresholds(Map<String, Double> byLabel) {
         if (!(probability >= 0 && probability <= 1)) {
             throw new IllegalArgumentException("threshold " + probability + " (expected 0 to 1)");
         }
-        Map<String, Double> more = new TreeMap<>(byLabel);
-        more.put(label, probability);
+        // Labels may be spelled in several ways, so the order shows which threshold is the last one.
+ SequencedMap<String, Double> more = new LinkedHashMap<>(byLabel);
+ more.putLast(label, probability);
         return new UserThresholds(more);
     }
 
