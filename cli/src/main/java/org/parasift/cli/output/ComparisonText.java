@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.eval.PairedComparison;
 import org.parasift.train.internal.text.TextTable;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 
 /** Formats the comparison of two models. */
@@ -14,19 +15,22 @@ public final class ComparisonText {
     private ComparisonText() {}
 
     /** Formats the metrics, including the on-topic recall, and the conclusion. */
-    public static String of(PairedComparison comparison, StoryLoss story, String one, String other) {
-        return figures(comparison, Optional.of(story), one, other) + comparison.sentence(one, other) + "\n";
+    public static String of(
+            PairedComparison comparison, StoryLoss story, CleaningLabels names, String one, String other) {
+        return figures(comparison, Optional.of(story), names, one, other) + comparison.sentence(one, other) + "\n";
     }
 
     /** Formats the differences, their intervals and McNemar's test, with the on-topic recall if the models remove spam. */
-    public static String figures(PairedComparison comparison, Optional<StoryLoss> story, String one, String other) {
+    public static String figures(
+            PairedComparison comparison, Optional<StoryLoss> story, CleaningLabels names, String one, String other) {
         StringBuilder text = new StringBuilder();
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         boolean isMacro = comparison.f1Name().startsWith("macro");
-        table.add(row(comparison.f1Name().replace("F1 of spam", "spam F1"), comparison.f1(), comparison.units()));
+        table.add(row(
+                comparison.f1Name().replace("F1 of spam", names.spam() + " F1"), comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
-                "on-topic recall",
+                names.story() + " recall",
                 NumberFormats.score(loss.keptBefore()),
                 NumberFormats.score(loss.keptAfter()),
                 Figures.signed(loss.keptAfter() - loss.keptBefore()),

@@ -153,7 +153,10 @@ public final class CompareCommand extends BaseCommand {
         ScoresJson.addLeaked(figures, leaked);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(console, text(texts, comparison, Optional.empty(), leftOut) + sentence + "\n", () -> figures);
+        json.write(
+                console,
+                text(texts, comparison, Optional.empty(), CleaningLabels.STANDARD, leftOut) + sentence + "\n",
+                () -> figures);
     }
 
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
@@ -208,7 +211,10 @@ public final class CompareCommand extends BaseCommand {
         ScoresJson.addLeaked(figures, leaked);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(console, names.inReport(text(corpus, comparison, story, leftOut)) + sentence + "\n", () -> figures);
+        json.write(
+                console,
+                text(corpus, comparison, story, names, leftOut) + names.inReport(sentence) + "\n",
+                () -> figures);
     }
 
     /** A cleaner, and a model that is compared with a news model, is scored by what it removes. */
@@ -236,7 +242,7 @@ public final class CompareCommand extends BaseCommand {
         String text = "A         " + a + "\nB         " + b + "\n"
                 + TopicText.data(one.relevant(), "a model")
                 + TopicText.comparison(one.relevant(), two.relevant(), ofA, ofB)
-                + ComparisonText.figures(comparison, Optional.empty(), "A", "B")
+                + ComparisonText.figures(comparison, Optional.empty(), CleaningLabels.STANDARD, "A", "B")
                 + conclude(comparison, unfair, articles.isKnown(), figures);
         json.write(console, text + "\n", () -> figures);
     }
@@ -279,7 +285,12 @@ public final class CompareCommand extends BaseCommand {
         return anyTopic ? model.anySubject() : model;
     }
 
-    private String text(Corpus corpus, PairedComparison comparison, Optional<StoryLoss> story, List<String> leftOut) {
+    private String text(
+            Corpus corpus,
+            PairedComparison comparison,
+            Optional<StoryLoss> story,
+            CleaningLabels names,
+            List<String> leftOut) {
         return "A         " + a + "\nB         " + b + "\ndata      " + corpus.name() + ": "
                 + NumberFormats.count(comparison.rows(), corpus.standalone() ? "text" : "paragraph")
                 + (corpus.standalone() ? "" : " in " + NumberFormats.count(comparison.articles(), "article"))
@@ -287,7 +298,7 @@ public final class CompareCommand extends BaseCommand {
                 + "\n"
                 + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", corpus, leftOut) + "\n")
                 + "\n"
-                + ComparisonText.figures(comparison, story, "A", "B");
+                + ComparisonText.figures(comparison, story, names, "A", "B");
     }
 
     private static String independent(PairedComparison comparison) {

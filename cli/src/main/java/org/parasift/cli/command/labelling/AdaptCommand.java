@@ -128,7 +128,7 @@ public final class AdaptCommand extends BaseCommand {
                 found -> text.append("\nheld out  by article, before and after")
                         .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
                         .append("\n\n")
-                        .append(ComparisonText.of(found.comparison(), found.story(), "before", "after")),
+                        .append(ComparisonText.of(found.comparison(), found.story(), names, "before", "after")),
                 () -> text.append("warning   the model was not evaluated: that requires at least ")
                         .append(Adaptation.LEAST_HELD_OUT)
                         .append(" distinct labelled articles that did not train the original model\n"));

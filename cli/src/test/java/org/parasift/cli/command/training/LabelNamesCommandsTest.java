@@ -93,7 +93,7 @@ class LabelNamesCommandsTest {
                         .err())
                 .doesNotContain("never seen");
         assertThat(folder.resolve("log.jsonl")).content().contains("\"drop\"").doesNotContain("\"spam\"");
-        assertThat(run("compare", "built-in", model, test).succeeded().out()).contains("\nspam F1 ", "\nkeep recall ");
+        assertThat(run("compare", "built-in", model, test).succeeded().out()).contains("\ndrop F1 ", "\nkeep recall ");
         // Other names do not change what the built-in model scores.
         assertThat(json(run("compare", "built-in", model, test, "--json=-").out())
                         .at("/f1/a")

@@ -103,7 +103,7 @@ class OwnLabelsTest {
         Run tune = use("", "tune", EXAMPLES.resolve("sections-test.csv"), "--cost=fp=1,fn=1", "--anyway", "-o", tuned);
 
         assertThat(use(ARTICLE, "clean", "-").out()).isEqualTo(SCIENCE);
-        assertThat(tune.out()).contains("9 texts (6 spam)").containsPattern("rows dropped +\\d +6");
+        assertThat(tune.out()).contains("9 texts (6 business+sport)").containsPattern("rows dropped +\\d +6");
         assertThat(ModelFile.read(tuned).dropLabels()).containsExactly("business", "sport");
     }
 
