@@ -54,7 +54,8 @@ class SameBytesTest {
     private Map<String, String> everything(Locale locale, String zone) throws IOException {
         Locale usual = Locale.getDefault();
         TimeZone hour = TimeZone.getDefault();
-        Path here = Files.createDirectory(folder.resolve(locale.toLanguageTag()));
+        // Lines are wrapped by the length of their paths, so all folders have names of one length.
+        Path here = Files.createDirectory(folder.resolve(locale.toLanguageTag().substring(0, 2)));
         Map<String, String> all = new TreeMap<>();
         try {
             Locale.setDefault(locale);
