@@ -45,9 +45,13 @@ class GuideTablesTest {
     @Test
     void eachFamilyParsesWithAndWithoutItsOptionalParameters() throws IOException {
         List<MatchResult> rows = find("features.md", "(?m)^\\| `(([\\w-]+)[^`]*)` \\|");
-        assertEquals(10, rows.size(), "the rows of the table");
+        assertEquals(12, rows.size(), "the rows of the table");
         for (MatchResult row : rows) {
             String full = row.group(1).replaceAll("[\\[\\]]", "");
+            if (row.group(2).equals("stop")) { // it needs a list of words, and a family to remove them from
+                assertTrue(family(full + "; shape").startsWith("stop words=a,"), full);
+                continue;
+            }
             String least = row.group(1).replaceAll(" \\[.*]", "");
             assertTrue(family(full).startsWith(row.group(2)), full);
             assertTrue(family(least).startsWith(row.group(2)), least);
