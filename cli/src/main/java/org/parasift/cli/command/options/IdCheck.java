@@ -12,14 +12,14 @@ import org.parasift.io.internal.input.InputDocuments;
 /**
  * How a command checks its input for ids that several records have.
  *
- * @param inAdvance whether files are read once more, so that not even the first record keeps such an id
+ * @param isNeeded whether ids select records in this run or a later one; otherwise they stay as the user has them
  * @param isListed selects the ids that are compared even if there is no room for all
  * @param isCopy selects, by name, the files that only repeat the records of others, and are not compared
  */
-public record IdCheck(boolean inAdvance, Predicate<String> isListed, Predicate<String> isCopy) {
+public record IdCheck(boolean isNeeded, Predicate<String> isListed, Predicate<String> isCopy) {
     /** Creates a check of all files, for a command without lists of ids. */
-    public IdCheck(boolean inAdvance) {
-        this(inAdvance, _ -> false, _ -> false);
+    public IdCheck(boolean isNeeded) {
+        this(isNeeded, _ -> false, _ -> false);
     }
 
     /** Reads all records, unless none can have an id of its own. */

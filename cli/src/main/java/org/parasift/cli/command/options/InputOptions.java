@@ -128,7 +128,10 @@ public final class InputOptions extends ArticleOptions {
 
     /** Gives a unique id to each record whose own id other records have too. Call this once the columns are selected. */
     public void qualifyIds(IdCheck check, Console console) throws IOException {
-        if (check.inAdvance() && isRereadable()) {
+        if (!check.isNeeded()) {
+            return;
+        }
+        if (isRereadable()) { // so that not even the first record keeps a shared id
             try (InputDocuments documents = open(InputStream.nullInputStream())) {
                 sharedIds = check.scan(documents);
             }

@@ -45,6 +45,12 @@ class SharedIdsTest {
     }
 
     @Test
+    void aRunThatSelectsNothingByIdKeepsTheUsersIds() {
+        Run run = Run.in(root, "id,text\n17,Talks resume\n17,Talks fail\n", "classify", "-", "--from", "csv");
+        assertThat(run.out()).contains("Talks fail").doesNotContain("17#");
+    }
+
+    @Test
     void aQualifiedIdDropsOnlyItsRecord() throws IOException {
         assertThat(topics(clean(june, july, "--to=jsonl", "--drop-ids", write("ids", "1#june:1"))))
                 .containsExactly("off-topic", "on-topic", "on-topic", "on-topic");
