@@ -21,7 +21,7 @@ public final class RecordChecksum {
     /** Returns the checksum of a record. */
     public static long of(InputDocument document) {
         RecordChecksum checksum = new RecordChecksum();
-        checksum.add(document.id());
+        checksum.add(document.ownId()); // a resumed run may add a report, which qualifies the ids
         if (document instanceof InputDocument.Text text) {
             checksum.add(text);
         }

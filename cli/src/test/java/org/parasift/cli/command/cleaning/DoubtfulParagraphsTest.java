@@ -67,8 +67,8 @@ class DoubtfulParagraphsTest {
     void theSummaryCountsTheDoubtsThatNoRuleSettles() throws IOException {
         String table = row(STORY, MAYBE, "Perhaps not.", OFFER);
         assertThat(clean(table).err())
-                .contains("doubtful  kept 2 paragraphs that may be spam; for a list, use --report FILE.html\n");
-        assertThat(report(table)).contains("Doubtful: kept 2 paragraphs that may be spam.");
+                .contains("doubtful  kept 2 paragraphs that may be junk; for a list, use --report FILE.html\n");
+        assertThat(report(table)).contains("Doubtful: kept 2 paragraphs that may be junk.");
         assertThat(clean(table, "--keep=maybe", "--drop=perhaps").err()).doesNotContain("doubtful ");
     }
 

@@ -58,7 +58,8 @@ class ScoreKeysTest {
                         .at("/before/recall")
                         .asDouble())
                 .isCloseTo(decisions.path("recall").asDouble(), within(1e-6));
-        assertThat(run(options, "evaluate", SECTIONS, "-m", threeLabels)).contains("spam F1 ", "on-topic recall ");
+        assertThat(run(options, "evaluate", SECTIONS, "-m", threeLabels))
+                .contains("\ndropped rows: precision ", "\nother rows' recall ");
     }
 
     @Test
