@@ -19,8 +19,9 @@ public record RemovalNames(String removed, String kept) {
         if (dropped.contains(SPAM)) {
             return new RemovalNames(SPAM, CleaningLabels.of(model).story());
         }
-        List<String> others =
-                model.labels().stream().filter(label -> !dropped.contains(label)).toList();
+        List<String> others = model.labels().stream()
+                .filter(label -> !dropped.contains(label))
+                .toList();
         return new RemovalNames(String.join("+", dropped), others.size() == 1 ? others.getFirst() : "other");
     }
 

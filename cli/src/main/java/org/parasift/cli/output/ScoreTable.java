@@ -150,9 +150,10 @@ public final class ScoreTable {
     private static void decisions(StringBuilder text, Evaluation evaluation, Evaluation.Decided decided) {
         text.append("What cleaning does with the rows (REVIEW is kept)\n");
         Decisions counts = decided.counts();
- String removed = Predictions.removedLabel(evaluation, decided);
- List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("decision", "rows", evaluation.scores().labels().contains(removed) ? removed : "to remove", "other"));
+        String removed = Predictions.removedLabel(evaluation, decided);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "decision", "rows", evaluation.scores().labels().contains(removed) ? removed : "to remove", "other"));
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
@@ -175,8 +176,10 @@ public final class ScoreTable {
         boolean hasOwnLabels = !evaluation.scores().labels().contains(dropped);
         String removed = hasOwnLabels ? "rows" : dropped;
         return "dropped " + removed + ": precision " + NumberFormats.score(counts.precision())
-                + ", recall " + NumberFormats.score(counts.recall()) + (hasOwnLabels ? ", F1 " : ", " + dropped + " F1 ") + withInterval(counts.f1(), f1)
-                + "\n" + (hasOwnLabels ? "other rows'" : story) + " recall " + withInterval(counts.kept(), intervals.get("kept"))
+                + ", recall " + NumberFormats.score(counts.recall())
+                + (hasOwnLabels ? ", F1 " : ", " + dropped + " F1 ") + withInterval(counts.f1(), f1)
+                + "\n" + (hasOwnLabels ? "other rows'" : story) + " recall "
+                + withInterval(counts.kept(), intervals.get("kept"))
                 + ", fraction to review " + NumberFormats.score(counts.reviewedShare()) + "\n";
     }
 

@@ -51,15 +51,16 @@ public final class TuningText {
         List<String> now = column(tuning.policy(), after);
         List<List<String>> table = new ArrayList<>(List.of(List.of("", "before", "after")));
         List<String> metrics = metrics();
- for (int i = 0; i < metrics.size(); i++) {
- table.add(List.of(metrics.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
+        for (int i = 0; i < metrics.size(); i++) {
+            table.add(List.of(metrics.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
         }
         TextTable.append(text, table);
         text.append("\n" + bound(tuning, known) + "\nresult    " + result(tuning, own, known) + "\n");
         evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
             text.append(warning(names.kept() + " recall", before.kept(), after.kept()));
             text.append(warning(names.removed() + " recall", before.recall(), after.recall()));
-            text.append(warning(names.removed() + " precision", before.dropped() == 0 ? 0 : before.precision(), after.precision()));
+            text.append(warning(
+                    names.removed() + " precision", before.dropped() == 0 ? 0 : before.precision(), after.precision()));
         });
         return text.toString();
     }
@@ -106,8 +107,8 @@ public final class TuningText {
             return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row dropped, "
                     + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row kept";
         }
-        return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision") + " of at least "
-                + percent(share(goal));
+        return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision")
+                + " of at least " + percent(share(goal));
     }
 
     private static double share(Tuning.Goal goal) {
@@ -156,10 +157,10 @@ public final class TuningText {
         }
         double target = share(tuning.goal());
         return tuning.supported() && !known
-                ? "bound     " + names.inMetric(tuning.boundedMetric()) + " is at least " + percent(target) + " with 95% confidence"
-                        + "\nestimate  the figures in the table, which count all rows together"
-                : "estimate  all figures; the approximate lower bound on the " + names.inMetric(tuning.boundedMetric()) + " is "
-                        + percent(tuning.bound());
+                ? "bound     " + names.inMetric(tuning.boundedMetric()) + " is at least " + percent(target)
+                        + " with 95% confidence" + "\nestimate  the figures in the table, which count all rows together"
+                : "estimate  all figures; the approximate lower bound on the " + names.inMetric(tuning.boundedMetric())
+                        + " is " + percent(tuning.bound());
     }
 
     private static String result(Tuning tuning, boolean own, boolean known) {

@@ -1,5 +1,4 @@
 package org.parasift.train.eval;
-import org.parasift.train.corpus.InputException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.RowIds;
@@ -112,7 +112,11 @@ record PredictionsTable(Corpus corpus, List<HeldOutRow> scored, LabelCells cells
         }
         for (String name : ColumnFeatures.names(corpus)) {
             if (name.equalsIgnoreCase("text") || name.equalsIgnoreCase("label")) {
-                throw new InputException(corpus.file(), 0, "a feature column named '" + name + "', like a column of the predictions", "another name");
+                throw new InputException(
+                        corpus.file(),
+                        0,
+                        "a feature column named '" + name + "', like a column of the predictions",
+                        "another name");
             }
             add(columns, name, row -> row.metadata().columns().getOrDefault(name, ""));
         }

@@ -1,5 +1,4 @@
 package org.parasift.cli.command.evaluation;
-import org.parasift.cli.output.RemovalNames;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
+import org.parasift.cli.output.RemovalNames;
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
@@ -87,8 +87,8 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
                         : withLabelThreshold(RemovalPredictions.withThresholds(old, tuning.policy())))
                 .withManifest(manifest(old, corpus, tuning, promised));
         TuningText wording = new TuningText(RemovalNames.of(old));
- String text = wording.of(corpus, evaluation, tuning, own.isPresent(), known)
-                + wording.alternatives(best, byArticle);
+        String text =
+                wording.of(corpus, evaluation, tuning, own.isPresent(), known) + wording.alternatives(best, byArticle);
         return new TuningReport(
                 ModelImpl.of(old).isCleaner() ? text : TuningText.ofClassifier(text),
                 () -> figures(corpus, old, tuning, evaluation, best),

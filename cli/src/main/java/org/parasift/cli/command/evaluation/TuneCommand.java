@@ -1,5 +1,4 @@
 package org.parasift.cli.command.evaluation;
-import org.parasift.cli.output.Figures;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,6 +28,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.encoder.EncoderMessages;
+import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
@@ -74,9 +74,9 @@ public final class TuneCommand extends BaseCommand {
     private final ModelOption model = new ModelOption();
 
     @ArgGroup(multiplicity = "0..*")
- private List<TuningGoal> goals = new ArrayList<>();
+    private List<TuningGoal> goals = new ArrayList<>();
 
- private @Nullable TuningGoal goal;
+    private @Nullable TuningGoal goal;
 
     @Option(
             names = "--review",
@@ -114,8 +114,8 @@ public final class TuneCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
- check(goals.size() < 2, "name one target per run; for another label, tune the tuned model");
- goal = goals.isEmpty() ? null : goals.getFirst();
+        check(goals.size() < 2, "name one target per run; for another label, tune the tuned model");
+        goal = goals.isEmpty() ? null : goals.getFirst();
         checkOptions();
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
@@ -150,9 +150,8 @@ public final class TuneCommand extends BaseCommand {
                 .mapToDouble(TopicModel::threshold)
                 .findFirst();
         TuningReport report = stored(changed.thresholds(), topic, writer(changed));
-        String cleaning = ModelImpl.of(changed).isCleaner()
-                ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n"
-                : "";
+        String cleaning =
+                ModelImpl.of(changed).isCleaner() ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n" : "";
         return new TuningReport(report.text() + cleaning, report.json(), report.tuned(), report.objection());
     }
 
@@ -223,7 +222,8 @@ public final class TuneCommand extends BaseCommand {
 
     private NoModelException withoutLabel(List<String> labels, String advice) {
         return new NoModelException(model.shown() + ": the target must name a label, as in --min-precision "
-                + ShellWords.line(List.of(labels.getLast() + "=0.9")) + ", or the same with --min-recall (the model has "
+                + ShellWords.line(List.of(labels.getLast() + "=0.9"))
+                + ", or the same with --min-recall (the model has "
                 + LabelSpelling.list(labels) + advice + ")");
     }
 

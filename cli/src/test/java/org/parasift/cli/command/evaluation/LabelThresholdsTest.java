@@ -38,7 +38,8 @@ class LabelThresholdsTest {
     @Test
     void removalsAreNamedByTheModelsOwnLabels() {
         for (String name : List.of("two", "three")) {
-            assertThat(use("tune", name, "--drop-label", "red", "--min-precision", "0.6").out())
+            assertThat(use("tune", name, "--drop-label", "red", "--min-precision", "0.6")
+                            .out())
                     .contains("red precision of at least")
                     .doesNotContain("spam", "on-topic");
             assertThat(use("evaluate", name, "--drop-label", "red").out())
@@ -55,7 +56,8 @@ class LabelThresholdsTest {
 
     @Test
     void aSecondTargetIsRefused() {
-        assertThat(use("tune", "three", "--min-recall", "red=0.8", "--min-recall", "blue=0.8").err())
+        assertThat(use("tune", "three", "--min-recall", "red=0.8", "--min-recall", "blue=0.8")
+                        .err())
                 .contains("name one target per run");
     }
 

@@ -185,9 +185,21 @@ class FeatureColumnsTest {
     void aColumnNamedLikeAnotherIsAFeatureOrRefused() throws IOException {
         String rows = Files.readString(train).replaceFirst(".*", "text,sure,price,label,topic");
         Path table = Files.writeString(dir.resolve("names.csv"), rows);
-        Object[] words = {"train", table, "--label-column=topic", "--feature-column=sure", "--feature-column=label", "-o", dir.resolve("names.psm")};
+        Object[] words = {
+            "train",
+            table,
+            "--label-column=topic",
+            "--feature-column=sure",
+            "--feature-column=label",
+            "-o",
+            dir.resolve("names.psm")
+        };
         assertThat(succeed(words).out()).contains("200 texts");
-        Run run = Run.in(dir, "", Stream.concat(Stream.of(words), Stream.of("--predictions", dir.resolve("names-out.csv"))).toArray());
+        Run run = Run.in(
+                dir,
+                "",
+                Stream.concat(Stream.of(words), Stream.of("--predictions", dir.resolve("names-out.csv")))
+                        .toArray());
         assertThat(run.err()).contains("a feature column named 'label'");
     }
 

@@ -1,6 +1,6 @@
 package org.parasift.train.internal.report;
-import java.util.List;
 
+import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
@@ -24,7 +24,7 @@ public final class CleaningSummary {
     private long blank;
     private long doubtfulParagraphs;
     private long doubtfulSegments;
- private List<String> dropLabels = List.of();
+    private List<String> dropLabels = List.of();
 
     private static final class Counts {
         long articles;
@@ -83,7 +83,7 @@ public final class CleaningSummary {
                 continue;
             }
             dropLabels = CleaningResult.of(article).scoring().model().dropLabels();
- Paragraph range = segment.paragraph();
+            Paragraph range = segment.paragraph();
             Paragraph line = article.verdicts().get(range.index()).paragraph();
             if (range.length() == line.length()) {
                 doubtfulParagraphs++;

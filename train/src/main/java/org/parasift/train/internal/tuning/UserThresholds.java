@@ -1,10 +1,10 @@
 package org.parasift.train.internal.tuning;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
 
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
@@ -29,8 +29,8 @@ public record UserThresholds(Map<String, Double> byLabel) {
             throw new IllegalArgumentException("threshold " + probability + " (expected 0 to 1)");
         }
         // Labels may be spelled in several ways, so the order shows which threshold is the last one.
- SequencedMap<String, Double> more = new LinkedHashMap<>(byLabel);
- more.putLast(label, probability);
+        SequencedMap<String, Double> more = new LinkedHashMap<>(byLabel);
+        more.putLast(label, probability);
         return new UserThresholds(more);
     }
 
