@@ -66,7 +66,6 @@ public final class CleanCommand extends ArticleCommand {
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
 
-    private final CleaningSummary summary = new CleaningSummary();
     private @Nullable CleaningReport page;
     private @Nullable Rejects rejects;
     private @Nullable DuplicateMarks duplicates;
@@ -132,10 +131,12 @@ public final class CleanCommand extends ArticleCommand {
         cleaner = cleaner.keepAtLeast(options.least == null ? 0 : options.least);
         Model read = classifier.model();
         checkModel(read);
+        CleaningSummary summary = new CleaningSummary(read);
         page = options.report.isWanted() ? new CleaningReport(read) : null;
         duplicates = options.markDuplicates ? new DuplicateMarks() : null;
         RecoveryFiles recovery = recoveryFiles();
-        CleanRun run = new CleanRun(this, options, console, target, recovery, rejects, () -> recordCleaner(recovery));
+        CleanRun run =
+                new CleanRun(this, options, console, target, recovery, rejects, () -> recordCleaner(recovery, summary));
         RunSummary runSummary = new RunSummary(console, summary, outcomes);
         boolean wasReplaced = false;
         try {
@@ -260,7 +261,7 @@ public final class CleanCommand extends ArticleCommand {
                 .anyMatch(file -> Destination.isStandardError(file.path()));
     }
 
-    private RecordCleaner recordCleaner(RecoveryFiles recovery) {
+    private RecordCleaner recordCleaner(RecoveryFiles recovery, CleaningSummary summary) {
         CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(

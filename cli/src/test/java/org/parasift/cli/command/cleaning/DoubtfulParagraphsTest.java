@@ -73,6 +73,17 @@ class DoubtfulParagraphsTest {
     }
 
     @Test
+    void aModelWithOwnLabelsIsDescribedInThem() throws IOException {
+        String table = row(STORY, OFFER) + row(OFFER) + row(STORY, MAYBE);
+        String read = "3 articles: kept 2, emptied 1 as junk";
+        assertThat(clean(table).err()).contains(read + "\n");
+        String text = report(table, "--drop=offer").replaceAll("(?s)<(style|script)>.*?</\\1>|<[^>]*>", " ");
+        assertThat(text)
+                .contains(read, "Everything that was removed as junk", "removed entirely as junk")
+                .doesNotContainIgnoringCase("boilerplate", "off-topic", "spam", "story", "stories");
+    }
+
+    @Test
     void theLikeliestMistakesComeFirst() throws IOException {
         String page = report(row(STORY, "A sale.", "Perhaps not.") + row(STORY, "An offer.", "Maybe so.", "A casino."));
         assertThat(page)

@@ -32,6 +32,7 @@ final class BoilerplateSection {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, Long> lines = new HashMap<>();
     private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
+    private final RemovalTerms terms;
     private long blank;
     private long undercount;
 
@@ -71,6 +72,10 @@ final class BoilerplateSection {
                     fraction(),
                     NumberFormats.grouped(offTopic));
         }
+    }
+
+    BoilerplateSection(RemovalTerms terms) {
+        this.terms = terms;
     }
 
     void add(ReportedArticle reported, List<Template> removing) {
@@ -138,7 +143,7 @@ final class BoilerplateSection {
         List<List<String>> outcomeRows = new ArrayList<>();
         outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), NumberFormats.grouped(count))));
         if (totals.offTopic > 0) {
-            outcomeRows.add(List.of("dropped as off-topic", NumberFormats.grouped(totals.offTopic)));
+            outcomeRows.add(List.of("dropped as " + terms.unwanted(), NumberFormats.grouped(totals.offTopic)));
         }
         if (blank > 0) {
             outcomeRows.add(List.of("had no text", NumberFormats.grouped(blank)));
@@ -185,7 +190,7 @@ final class BoilerplateSection {
             rows.add(others.row(OTHER));
         }
         String removed = totals.segments == 0 ? "paragraphs removed" : "paragraphs and segments removed";
-        return View.table(List.of("site", "articles", removed, "text removed", "off-topic articles"), rows);
+        return View.table(List.of("site", "articles", removed, "text removed", terms.unwanted() + " articles"), rows);
     }
 
     private static <V> List<Map.Entry<String, V>> top(Map<String, V> counts, ToLongFunction<V> size) {
@@ -198,11 +203,11 @@ final class BoilerplateSection {
                 .toList();
     }
 
-    private static String describe(Outcome outcome) {
+    private String describe(Outcome outcome) {
         return switch (outcome) {
             case USUAL -> "at least half kept";
             case MOSTLY_DROPPED -> "more than half removed";
-            case EMPTIED -> "removed entirely as boilerplate";
+            case EMPTIED -> "removed entirely as " + terms.removed();
             case KEPT_WHOLE -> "kept whole: too little would remain";
             case UNKNOWN_LANGUAGE -> "kept: not classified in its language";
             case WRONG_CHARSET -> "kept: decoded with the wrong charset";

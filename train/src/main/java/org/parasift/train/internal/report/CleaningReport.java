@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.Template;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -19,21 +18,30 @@ import org.parasift.train.internal.html.Html;
 public final class CleaningReport {
     private static final String TITLE = "Parasift cleaning report";
 
-    private final CleaningSummary summary = new CleaningSummary();
+    private final CleaningSummary summary;
     private final TopicSection topic = new TopicSection();
     private final DoubtSections doubts;
-    private final RemovalSections removals = new RemovalSections();
-    private final BoilerplateSection statistics = new BoilerplateSection();
+    private final RemovalSections removals;
+    private final BoilerplateSection statistics;
+    private final RemovalTerms terms;
     private long failed;
 
     /** Creates a report for a model that removes the label {@code spam}. */
     public CleaningReport() {
-        doubts = new DoubtSections(List.of(DecisionPolicy.STANDARD.dropLabel()));
+        this(RemovalTerms.NEWS);
     }
 
     /** Creates a report that ranks paragraphs by the probability of the labels that a model removes. */
     public CleaningReport(Model model) {
-        doubts = new DoubtSections(model.dropLabels());
+        this(RemovalTerms.of(model));
+    }
+
+    private CleaningReport(RemovalTerms terms) {
+        this.terms = terms;
+        summary = new CleaningSummary(terms);
+        doubts = new DoubtSections(terms.dropLabels());
+        removals = new RemovalSections(terms);
+        statistics = new BoilerplateSection(terms);
     }
 
     /**
@@ -103,7 +111,8 @@ public final class CleaningReport {
     }
 
     private View view() {
-        return View.of("summary", summaryView())
+        return terms.view()
+                .and("summary", summaryView())
                 .unlessZero("failed", failed, "record")
                 .and("uncertain", doubts.removedView())
                 .and("doubtful", doubts.keptView())

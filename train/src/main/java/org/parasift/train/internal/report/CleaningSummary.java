@@ -1,10 +1,10 @@
 package org.parasift.train.internal.report;
 
-import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
+import org.parasift.classify.Model;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -19,12 +19,12 @@ public final class CleaningSummary {
     private final Counts all = new Counts();
     private final Counts kept = new Counts();
     private final KeptTopics topics = new KeptTopics();
+    private final RemovalTerms terms;
     private long dropped;
     private long emptied;
     private long blank;
     private long doubtfulParagraphs;
     private long doubtfulSegments;
-    private List<String> dropLabels = List.of();
 
     private static final class Counts {
         long articles;
@@ -48,6 +48,15 @@ public final class CleaningSummary {
                     + (removedSegments == 0 ? "" : " and " + NumberFormats.count(removedSegments, "segment"))
                     + " (" + NumberFormats.percentOf(removedChars, chars) + " of the text)";
         }
+    }
+
+    /** Creates a summary in the words that suit a model's labels. */
+    public CleaningSummary(Model model) {
+        this(RemovalTerms.of(model));
+    }
+
+    CleaningSummary(RemovalTerms terms) {
+        this.terms = terms;
     }
 
     /** Counts an article. It is kept only if some of its text remains. */
@@ -82,7 +91,6 @@ public final class CleaningSummary {
             if (!isDoubtful(segment)) {
                 continue;
             }
-            dropLabels = CleaningResult.of(article).scoring().model().dropLabels();
             Paragraph range = segment.paragraph();
             Paragraph line = article.verdicts().get(range.index()).paragraph();
             if (range.length() == line.length()) {
@@ -112,9 +120,10 @@ public final class CleaningSummary {
     /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}, and any others without text. */
     public String read() {
         return NumberFormats.count(all.articles, "article") + ": kept " + NumberFormats.grouped(kept.articles)
-                + ", dropped " + NumberFormats.grouped(dropped)
-                + " as off-topic"
-                + (emptied == 0 ? "" : ", emptied " + NumberFormats.grouped(emptied) + " as boilerplate")
+                + (dropped == 0 && !terms.isNews()
+                        ? ""
+                        : ", dropped " + NumberFormats.grouped(dropped) + " as " + terms.unwanted())
+                + (emptied == 0 ? "" : ", emptied " + NumberFormats.grouped(emptied) + " as " + terms.removed())
                 + (blank == 0 ? "" : ", " + NumberFormats.grouped(blank) + " had no text");
     }
 
@@ -146,6 +155,7 @@ public final class CleaningSummary {
         String paragraphs = doubtfulParagraphs == 0 ? "" : NumberFormats.count(doubtfulParagraphs, "paragraph");
         String segments = doubtfulSegments == 0 ? "" : NumberFormats.count(doubtfulSegments, "segment");
         String and = paragraphs.isEmpty() || segments.isEmpty() ? "" : " and ";
-        return Optional.of("kept " + paragraphs + and + segments + " that may be " + String.join(" or ", dropLabels));
+        return Optional.of(
+                "kept " + paragraphs + and + segments + " that may be " + String.join(" or ", terms.dropLabels()));
     }
 }

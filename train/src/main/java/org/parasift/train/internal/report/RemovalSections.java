@@ -20,7 +20,12 @@ final class RemovalSections {
     // Emptied articles are ranked separately, or they would crowd out all others.
     private final Ranking shortened = new Ranking(RANKED_ARTICLES);
     private final Ranking emptied = new Ranking(RANKED_ARTICLES);
+    private final RemovalTerms terms;
     private long removals;
+
+    RemovalSections(RemovalTerms terms) {
+        this.terms = terms;
+    }
 
     /** Adds an article that the topic filter kept. */
     void add(ReportedArticle reported) {
@@ -60,7 +65,7 @@ final class RemovalSections {
             sections.add(shortened.view("Shortened articles").and("anchor", "shortened"));
         }
         if (emptied.count > 0) {
-            sections.add(emptied.view("Articles with only boilerplate").and("anchor", "emptied"));
+            sections.add(emptied.view("Articles with only " + terms.removed()).and("anchor", "emptied"));
         }
         return List.copyOf(sections);
     }

@@ -20,7 +20,7 @@ class CleaningSummaryTest {
                 .clean("Advert\nThe talks go on now.\n");
         assertThat(CleaningResult.of(article).removedCharCount())
                 .isEqualTo(article.original().text().length() - article.text().length());
-        CleaningSummary summary = new CleaningSummary();
+        CleaningSummary summary = new CleaningSummary(RemovalTerms.NEWS);
         for (int i = 0; i < 500_000; i++) {
             summary.add(article);
         }
