@@ -31,23 +31,6 @@ public abstract class Model {
     /** {@return the model's features in the syntax of a recipe; a network uses them only for fine-tuning} */
     public abstract String recipeText();
 
-    /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
-    public abstract List<String> featureColumns();
-
-    /**
-     * Lists the words that speak most for a label. A word's effect is what it adds to the label's score in an average
-     * training text of that label. It is reduced in proportion to how often the word occurs in the other texts, so a word
-     * that is equally common everywhere has none.
-     *
-     * <p>Training stores this ranking. It leaves out negligible words, and any that is in fewer than three training texts
-     * and not in the public vocabulary. For a model of an earlier release, the words are ranked by their weights.
-     *
-     * @param label one of the model's labels
-     * @return at most 50 words, the strongest first; none for trees and for the built-in model
-     * @throws IllegalArgumentException if the model has no such label
-     */
-    public abstract List<WordEffect> strongestWords(String label);
-
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();
 
@@ -89,8 +72,8 @@ public abstract class Model {
     /**
      * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
      * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
-     * least the {@linkplain #labelThresholds label's own}. A single label's threshold from {@link #withThreshold} becomes the
-     * drop threshold.
+     * least the {@linkplain #labelThresholds label's own}. A single label's threshold from {@link
+     * ParagraphClassifier#withThreshold} becomes the drop threshold.
      *
      * <p>A model trained from scratch on single texts can clean only after this call or {@code Training.dropLabels}.
      *
@@ -101,32 +84,9 @@ public abstract class Model {
      */
     public abstract Model withDropLabels(Collection<String> labels);
 
-    /** {@return the thresholds that were set with {@link #withThreshold}, by label} */
-    public abstract SortedMap<String, Double> thresholds();
-
     /**
-     * Sets the probability from which a label is predicted. Below it, another label is predicted, even if this one is the
-     * most probable. The probabilities do not change.
-     *
-     * <p>With two labels, the other one is predicted in all other cases, so this call replaces any threshold of it. With
-     * more labels, each can have a threshold. If several labels reach theirs, the most probable of them is predicted. If
-     * none does, the {@link #labelThresholds} select among the labels without a threshold. If every label has one, the
-     * label whose probability is highest in proportion to its threshold is predicted.
-     *
-     * <p>If the model has one {@linkplain #dropLabels label to drop}, and this call determines when that label is
-     * predicted, it also moves the {@linkplain #withDropThreshold drop threshold} to match. To keep the two apart, set the
-     * drop threshold afterwards.
-     *
-     * @param label one of the model's labels
-     * @param probability the probability at or above which the label is predicted
-     * @return a copy
-     * @throws IllegalArgumentException if the model has no such label, or the probability is not between 0 and 1
-     */
-    public abstract Model withThreshold(String label, double probability);
-
-    /**
-     * Returns the relative thresholds that training selected. Unless {@link #thresholds} decide, {@link Verdict#label()} is
-     * the label whose probability, divided by its relative threshold, is highest.
+     * Returns the relative thresholds that training selected. Unless {@link ParagraphClassifier#thresholds} decide,
+     * {@link Verdict#label()} is the label whose probability, divided by its relative threshold, is highest.
      *
      * <p>They change neither probabilities nor decisions. A news model applies them only to single texts, and only
      * if it was fine-tuned on such texts.
@@ -137,7 +97,7 @@ public abstract class Model {
 
     /**
      * Replaces the {@linkplain #labelThresholds label thresholds}. A label with a lower threshold is predicted more often.
-     * This discards the thresholds that were set with {@link #withThreshold}.
+     * This discards the thresholds that were set with {@link ParagraphClassifier#withThreshold}.
      *
      * @param thresholds one threshold per label, between 0 and 1; or none, to predict the most probable label
      * @return a copy
@@ -166,15 +126,6 @@ public abstract class Model {
      * @return a copy, or this model if it has no topic filter
      */
     public abstract Model anySubject();
-
-    /**
-     * Moves the threshold of the topic filter.
-     *
-     * @param probability the probability of the topic below which an article is off-topic
-     * @return a copy
-     * @throws IllegalArgumentException if the model has no topic model, or the probability is out of range
-     */
-    public abstract Model withSubjectThreshold(double probability);
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
     public abstract Model keepOtherLanguages();

@@ -1,4 +1,5 @@
 package org.parasift.classify;
+import java.util.SortedMap;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +105,7 @@ public final class MultiLabelClassifier {
 
     /**
      * Predicts the labels of a text together with the other cells of its row, as a model with {@linkplain
-     * MultiLabelModel#featureColumns() feature columns} requires.
+     * #featureColumns() feature columns} requires.
      *
      * @param text the whole text, as for {@link #predict(String)}
      * @param columns the cells by column name; a blank one is a missing value, and other columns are ignored
@@ -192,7 +193,9 @@ public final class MultiLabelClassifier {
     }
 
     /**
-     * Sets the probability from which a label is predicted; see {@link MultiLabelModel#withThreshold}.
+     * Sets the probability from which a label is predicted. Below it, the label is never predicted, even if the text then
+     * has none. The other labels are predicted as before. A text without a word that the model knows still gets no label.
+     * To keep the threshold, save the result's {@link #model()}.
      *
      * @param label one of the model's labels
      * @param probability the probability at or above which the label is predicted
@@ -201,6 +204,27 @@ public final class MultiLabelClassifier {
      */
     public MultiLabelClassifier withThreshold(String label, double probability) {
         return new MultiLabelClassifier(model.withThreshold(label, probability));
+    }
+
+    /** {@return the thresholds that were set with {@link #withThreshold}, by label} */
+    public SortedMap<String, Double> thresholds() {
+        return model.thresholds();
+    }
+
+    /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
+    public List<String> featureColumns() {
+        return model.featureColumns();
+    }
+
+    /**
+     * Lists the words that speak most for a label, as {@link ParagraphClassifier#strongestWords} does.
+     *
+     * @param label one of the model's labels
+     * @return at most 50 words, the strongest first; none for a model of an earlier release that has no word vectors
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public List<WordEffect> strongestWords(String label) {
+        return model.strongestWords(label);
     }
 
     /** {@return all labels of the model, sorted} */

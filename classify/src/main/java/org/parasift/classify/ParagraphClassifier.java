@@ -1,4 +1,5 @@
 package org.parasift.classify;
+import java.util.SortedMap;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Classifies a single text together with the other cells of its row, as a model with {@linkplain Model#featureColumns()
+     * Classifies a single text together with the other cells of its row, as a model with {@linkplain #featureColumns()
      * feature columns} requires.
      *
      * @param text the text, as for {@link #classifyText(String)}
@@ -279,6 +280,32 @@ public final class ParagraphClassifier {
         return delegate.model();
     }
 
+    /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
+    public List<String> featureColumns() {
+        return delegate.model().featureColumns();
+    }
+
+    /**
+     * Lists the words that speak most for a label. A word's effect is what it adds to the label's score in an average
+     * training text of that label. It is reduced in proportion to how often the word occurs in the other texts, so a word
+     * that is equally common everywhere has none.
+     *
+     * <p>Training stores this ranking. It leaves out negligible words, and any that is in fewer than three training texts
+     * and not in the public vocabulary. For a model of an earlier release, the words are ranked by their weights.
+     *
+     * @param label one of the model's labels
+     * @return at most 50 words, the strongest first; none for trees and for the built-in model
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public List<WordEffect> strongestWords(String label) {
+        return delegate.model().strongestWords(label);
+    }
+
+    /** {@return the thresholds that were set with {@link #withThreshold}, by label} */
+    public SortedMap<String, Double> thresholds() {
+        return delegate.model().thresholds();
+    }
+
     /**
      * Bypasses the topic filter, so that each paragraph gets its own boilerplate result. {@link #topic} still reports the
      * topic. This is cheap enough to call for each article, and reuses the scores of the text that this thread classified last.
@@ -290,7 +317,17 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Sets the probability from which a label is predicted; see {@link Model#withThreshold}.
+     * Sets the probability from which a label is predicted. Below it, another label is predicted, even if this one is the
+     * most probable. The probabilities do not change. To keep the threshold, save the result's {@link #model()}.
+     *
+     * <p>With two labels, the other one is predicted in all other cases, so this call replaces any threshold of it. With
+     * more labels, each can have a threshold. If several labels reach theirs, the most probable of them is predicted. If
+     * none does, {@link Model#labelThresholds} select among the labels without a threshold. If every label has one, the
+     * label whose probability is highest in proportion to its threshold is predicted.
+     *
+     * <p>If the model has one {@linkplain Model#dropLabels label to drop}, and this call determines when that label is
+     * predicted, it also moves the {@linkplain #dropThreshold drop threshold} to match. To keep the two apart, set the
+     * drop threshold afterwards.
      *
      * @param label one of the model's labels
      * @param probability the probability at or above which the label is predicted
@@ -310,6 +347,17 @@ public final class ParagraphClassifier {
      */
     public ParagraphClassifier dropThreshold(double probability) {
         return new ParagraphClassifier(delegate.with(delegate.model().withDropThreshold(probability)));
+    }
+
+    /**
+     * Moves the threshold of the topic filter. Lower values keep more articles.
+     *
+     * @param probability the topic probability below which an article is off-topic
+     * @return a classifier with this threshold
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
+     */
+    public ParagraphClassifier topicThreshold(double probability) {
+        return new ParagraphClassifier(delegate.with(delegate.model().withSubjectThreshold(probability)));
     }
 
     /**

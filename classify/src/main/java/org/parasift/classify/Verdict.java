@@ -6,7 +6,7 @@ import org.parasift.text.Paragraph;
  * Holds the prediction for a paragraph.
  *
  * @param paragraph the paragraph's position in its article
- * @param label the predicted label: the most probable one, unless the model has {@linkplain Model#withThreshold thresholds};
+ * @param label the predicted label: the most probable one, unless the model has {@linkplain ParagraphClassifier#withThreshold thresholds};
  *     empty for a {@linkplain ParagraphClassifier#classifyText(String) blank text}
  * @param probability the probability of that label
  * @param decision the result of the model's {@link DecisionPolicy}

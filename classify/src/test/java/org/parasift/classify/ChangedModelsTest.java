@@ -161,7 +161,7 @@ class ChangedModelsTest {
                                         .toList())),
                 new Change(
                         "withThreshold",
-                        model -> model.withThreshold(model.labels().getFirst(), p)),
+                        model -> ParagraphClassifier.of(model).withThreshold(model.labels().getFirst(), p).model()),
                 new Change(
                         "withStrongestTerms",
                         m -> ModelImpl.of(m)

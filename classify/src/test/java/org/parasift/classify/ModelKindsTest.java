@@ -89,6 +89,6 @@ class ModelKindsTest {
     void aModelHasFewMethods() {
         assertThat(Model.class.getDeclaredMethods())
                 .filteredOn(method -> Modifier.isPublic(method.getModifiers()))
-                .hasSizeLessThanOrEqualTo(25);
+                .hasSizeLessThanOrEqualTo(20);
     }
 }

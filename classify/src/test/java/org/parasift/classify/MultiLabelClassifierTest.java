@@ -94,12 +94,12 @@ class MultiLabelClassifierTest {
     void aLabelsOwnThresholdIsStoredAndChangesNoOtherLabel() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         read(file(true))
-                .model()
                 .withThreshold("crude", 0.95)
                 .withThreshold("ship", 0.1)
+                .model()
                 .write(bytes);
         MultiLabelClassifier classifier = read(bytes.toByteArray());
-        assertThat(classifier.model().thresholds()).isEqualTo(Map.of("crude", 0.95, "ship", 0.1));
+        assertThat(classifier.thresholds()).isEqualTo(Map.of("crude", 0.95, "ship", 0.1));
         assertThat(classifier.predict("oil").labels()).containsExactly("ship");
         assertThat(classifier.predict("oil oil wheat").labels()).containsExactly("crude", "grain", "ship");
         assertThat(classifier.withThreshold("ship", 0.5).predict("oil").labels())

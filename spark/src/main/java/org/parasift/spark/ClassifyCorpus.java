@@ -20,6 +20,7 @@ import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
@@ -260,7 +261,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         }
         ReadSettings options = columns.forFiles();
         String command = (options + " " + partSize + " " + learnTemplates + " " + to + " "
-                        + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
+                        + ModelFingerprint.of(read) + pages.text() + rescue.text() + wholeLines.text()
                         + (spans ? " spans" : "")
                         + (skipOffTopic ? " skip " + rejects : "") + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');

@@ -27,7 +27,7 @@ import org.parasift.train.internal.threshold.TopicTrial;
  * Corpus test = CorpusReader.readCsv(Path.of("test.csv"), CsvColumns.USUAL);
  * ThresholdTuning tuning = ThresholdTuning.of(classifier, test, "sport");
  * double threshold = tuning.forPrecision(0.9).orElseThrow().threshold();
- * ModelFile.write(classifier.model().withThreshold("sport", threshold), Path.of("precise.psm"));
+ * ModelFile.write(classifier.withThreshold("sport", threshold).model(), Path.of("precise.psm"));
  * }</pre>
  */
 public final class ThresholdTuning {
@@ -48,7 +48,7 @@ public final class ThresholdTuning {
     }
 
     /**
-     * Prepares to tune a label. Apply the result with {@link Model#withThreshold}.
+     * Prepares to tune a label. Apply the result with {@link ParagraphClassifier#withThreshold}.
      *
      * @param classifier the classifier
      * @param data the test data
@@ -78,7 +78,7 @@ public final class ThresholdTuning {
     /**
      * Prepares to tune the topic filter. An article counts as a prediction of {@code on-topic} if cleaning leaves any of its
      * text, so the recall is the fraction of the relevant articles that are kept. Apply the result with {@link
-     * Model#withSubjectThreshold}.
+     * ParagraphClassifier#topicThreshold}.
      *
      * @param model a model with a topic filter, such as the built-in one
      * @param articles whole articles with the labels {@code on-topic} and {@code off-topic}

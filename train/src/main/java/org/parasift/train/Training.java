@@ -216,7 +216,7 @@ public final class Training {
     }
 
     /**
-     * Sets the probability from which the model predicts a label, as {@link Model#withThreshold} does. The scores use it too.
+     * Sets the probability from which the model predicts a label, as {@link ParagraphClassifier#withThreshold} does. The scores use it too.
      *
      * @param label a label of the data
      * @param probability the probability at or above which the label is predicted

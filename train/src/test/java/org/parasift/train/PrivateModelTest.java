@@ -201,7 +201,7 @@ class PrivateModelTest {
         Path file = Files.writeString(folder.resolve("articles.csv"), table);
         Training training = Training.of(file).fromScratch();
 
-        assertThat(training.run().classifier().model().strongestWords("spam"))
+        assertThat(training.run().classifier().strongestWords("spam"))
                 .map(WordEffect::word)
                 .contains("voucher")
                 .noneMatch(name -> name.contains(SECRET));

@@ -13,6 +13,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.training.UnnamedModel;
@@ -83,7 +84,7 @@ final class RebuildCommand extends BaseCommand {
             XGBoostLibrary.require();
         }
         Model model = train(Objects.requireNonNull(folder), settings);
-        String details = ModelOption.writeAndDescribe(console, model, to) + "built in  " + comparison(model) + "\n";
+        String details = ModelOutput.writeAndDescribe(console, model, to) + "built in  " + comparison(model) + "\n";
         boolean toFile = !OptionValues.isDash(to);
         console.describe(details + (toFile ? TrainingText.nextCommand("clean", to) : ""), !toFile);
     }
@@ -133,6 +134,6 @@ final class RebuildCommand extends BaseCommand {
     }
 
     private static boolean same(Model one, Model other) throws IOException {
-        return Arrays.equals(ModelOption.bytes(one), ModelOption.bytes(other));
+        return Arrays.equals(ModelOutput.bytes(one), ModelOutput.bytes(other));
     }
 }

@@ -1,4 +1,6 @@
 package org.parasift.cli.output;
+import java.util.Map;
+import org.parasift.classify.MultiLabelClassifier;
 
 import java.util.Comparator;
 import java.util.List;
@@ -14,9 +16,10 @@ public final class MultiLabelText {
 
     /** Describes how a model selects labels. */
     public static String rule(MultiLabelModel model) {
-        String start = model.thresholds().isEmpty()
+        Map<String, Double> set = MultiLabelClassifier.of(model).thresholds();
+        String start = set.isEmpty()
                 ? "a label"
-                : TrainingText.setThresholds(model.thresholds()) + "; any other";
+                : TrainingText.setThresholds(set) + "; any other";
         return start + " applies from a probability of " + NumberFormats.score(model.threshold())
                 + (model.predictsAtLeastOneLabel() ? "; otherwise the most probable one does" : "");
     }

@@ -1,4 +1,5 @@
 package org.parasift.cli.output;
+import org.parasift.classify.ParagraphClassifier;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,11 +52,12 @@ public final class TrainingText {
 
     /** Describes how a model selects a label. The thresholds that the user has set take precedence over the trained ones. */
     public static String labelRule(Model model) {
-        if (model.thresholds().isEmpty()) {
+        Map<String, Double> set = ParagraphClassifier.of(model).thresholds();
+        if (set.isEmpty()) {
             return trainedRule(model);
         }
-        boolean leavesChoice = model.labels().size() > model.thresholds().size() + 1;
-        return setThresholds(model.thresholds()) + (leavesChoice ? "; otherwise " + trainedRule(model) : "");
+        boolean leavesChoice = model.labels().size() > set.size() + 1;
+        return setThresholds(set) + (leavesChoice ? "; otherwise " + trainedRule(model) : "");
     }
 
     /** Describes the thresholds that the user has set, of which there must be one or more. */

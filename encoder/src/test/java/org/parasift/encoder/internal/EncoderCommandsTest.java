@@ -23,6 +23,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
@@ -74,7 +75,7 @@ class EncoderCommandsTest {
         assertThat(classifier.classifyTexts(texts))
                 .isEqualTo(texts.stream().map(classifier::classifyText).toList());
         assertThat(classifier.explainText("merger").verdict()).isEqualTo(classifier.classifyText("merger"));
-        assertThat(ModelOption.bytes(ModelFile.read(model))).isEqualTo(Files.readAllBytes(model));
+        assertThat(ModelOutput.bytes(ModelFile.read(model))).isEqualTo(Files.readAllBytes(model));
         assertThat(run("goal\n\nbank\n", "clean", "-", "-m", model, "--drop-label=2")
                         .output())
                 .contains("goal")
@@ -177,7 +178,7 @@ class EncoderCommandsTest {
         TrainingResult result = Training.of(table).encoder(encoder).run();
 
         assertThat(result.classifier().classifyText("merger").label()).isEqualTo("2");
-        assertThat(ModelOption.bytes(result.model())).isEqualTo(Files.readAllBytes(model));
+        assertThat(ModelOutput.bytes(result.model())).isEqualTo(Files.readAllBytes(model));
     }
 
     private static String table() {

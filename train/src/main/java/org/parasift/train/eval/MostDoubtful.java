@@ -49,9 +49,8 @@ public final class MostDoubtful {
      * @return the selector
      */
     public static MostDoubtful of(ParagraphClassifier classifier) {
-        Model model = classifier.model();
-        Margin margin = Margin.of(model);
-        return new MostDoubtful(model.manifest(), model.featureColumns(), text -> {
+        Margin margin = Margin.of(classifier);
+        return new MostDoubtful(classifier.model().manifest(), classifier.featureColumns(), text -> {
             Verdict verdict = classifier.classifyText(text);
             return margin.of(List.of(verdict.label()), verdict::probability);
         });
@@ -64,9 +63,8 @@ public final class MostDoubtful {
      * @return the selector
      */
     public static MostDoubtful of(MultiLabelClassifier classifier) {
-        MultiLabelModel model = classifier.model();
-        Margin margin = Margin.of(model);
-        return new MostDoubtful(model.manifest(), model.featureColumns(), text -> {
+        Margin margin = Margin.of(classifier);
+        return new MostDoubtful(classifier.model().manifest(), classifier.featureColumns(), text -> {
             MultiLabelPrediction prediction = classifier.predict(text);
             return margin.of(prediction.labels(), prediction::probability);
         });
@@ -99,7 +97,7 @@ public final class MostDoubtful {
     }
 
     /**
-     * Selects rows for a model with {@linkplain Model#featureColumns() feature columns}. A text with other cells in
+     * Selects rows for a model with {@linkplain ParagraphClassifier#featureColumns() feature columns}. A text with other cells in
      * those columns is no repetition.
      *
      * @param <T> the type of the rows

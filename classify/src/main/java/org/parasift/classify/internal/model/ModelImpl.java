@@ -119,7 +119,6 @@ public final class ModelImpl extends Model {
 
     // Features and weights
 
-    @Override
     public List<String> featureColumns() {
         return recipe().columnNames();
     }
@@ -171,7 +170,6 @@ public final class ModelImpl extends Model {
                 .withNames(WeightChanges.only(small.featureWeights().orElseThrow(), names()));
     }
 
-    @Override
     public List<WordEffect> strongestWords(String label) {
         return StrongestTerms.words(strongestTerms(label));
     }
@@ -318,13 +316,11 @@ public final class ModelImpl extends Model {
         return labelNames().index(LabelList.indexOf(label, labels()));
     }
 
-    @Override
     public SortedMap<String, Double> thresholds() {
         List<String> labels = labelNames().reordered(labels());
         return labelRules().thresholds().fixed().byName(labels::get);
     }
 
-    @Override
     public ModelImpl withThreshold(String label, double probability) {
         ModelImpl changed = with(labelRules().thresholds().withFixed(labelIndex(label), probability, labels().size()));
         List<String> dropped = dropLabels();
@@ -417,7 +413,6 @@ public final class ModelImpl extends Model {
         return rescoredBy(requireNews().with(engine.newsParts().withTopic(corrected)));
     }
 
-    @Override
     public ModelImpl withSubjectThreshold(double probability) {
         if (topicFilter().isEmpty()) {
             throw new IllegalArgumentException("the model has no topic filter with a threshold");

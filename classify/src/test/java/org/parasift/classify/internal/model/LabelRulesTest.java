@@ -23,7 +23,7 @@ class LabelRulesTest {
     private static final String TEXT = "offer";
 
     /** Gives the text the probabilities 0.3, 0.3 and 0.4. */
-    private static final Model MODEL = model();
+    private static final ModelImpl MODEL = ModelImpl.of(model());
 
     private static Model model() {
         Recipe recipe = Recipe.texts();
@@ -105,7 +105,7 @@ class LabelRulesTest {
     void oneOfTwoLabelsHasAThreshold() {
         ParagraphClassifier classifier =
                 ParagraphClassifier.builtIn().withThreshold("spam", 0.9).withThreshold("on-topic", 0.7);
-        assertThat(classifier.model().thresholds()).isEqualTo(Map.of("on-topic", 0.7));
+        assertThat(classifier.thresholds()).isEqualTo(Map.of("on-topic", 0.7));
         assertThat(classifier.model().policy().drop()).isEqualTo(0.3);
         assertThat(classifier.classifyText("Read more").label()).isEqualTo("spam");
         assertThat(classifier

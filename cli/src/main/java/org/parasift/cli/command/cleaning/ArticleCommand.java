@@ -16,6 +16,8 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelFingerprint;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.InputOptions;
@@ -143,13 +145,13 @@ abstract class ArticleCommand extends BaseCommand {
     private String modelChecksum(Path file) throws IOException {
         return Files.isRegularFile(file)
                 ? StagedFile.checksum(file)
-                : StagedFile.checksum(ModelOption.bytes(classifier.model()));
+                : StagedFile.checksum(ModelOutput.bytes(classifier.model()));
     }
 
     private String modelsAndRules() {
         Stream<String> rules =
                 Stream.concat(keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
-        return ModelOption.fingerprint(classifier.model())
+        return ModelFingerprint.of(classifier.model())
                 + pages.text()
                 + (hasPhrases() ? " " + rules.toList() : "")
                 + rescue.text()

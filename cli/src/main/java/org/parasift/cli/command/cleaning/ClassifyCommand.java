@@ -16,6 +16,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.LineRun;
@@ -116,7 +117,7 @@ public final class ClassifyCommand extends ArticleCommand {
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
                 && classifier.model().templates().isEmpty()
-                && classifier.model().featureColumns().isEmpty();
+                && classifier.featureColumns().isEmpty();
         if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
@@ -147,7 +148,7 @@ public final class ClassifyCommand extends ArticleCommand {
         input.readFor(multiLabel.model().manifest());
         input.selectColumns(spec, console);
         Supplier<String> settings =
-                () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel.model());
+                () -> "classify " + input.text() + " " + ModelFingerprint.of(multiLabel.model());
         withOutputFiles(List.of(), settings, files -> {
             RecordOutput out = files == null ? console.out() : files.out(0);
             DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.recipe.Recipe;
@@ -123,17 +124,17 @@ sealed interface TextPredictor {
 
         @Override
         public String fingerprint() {
-            return ModelOption.fingerprint(classifier.model());
+            return ModelFingerprint.of(classifier.model());
         }
 
         @Override
         public List<String> featureColumns() {
-            return classifier.model().featureColumns();
+            return classifier.featureColumns();
         }
 
         @Override
         public Margin margin() {
-            return Margin.of(classifier.model());
+            return Margin.of(classifier);
         }
 
         @Override
@@ -197,17 +198,17 @@ sealed interface TextPredictor {
 
         @Override
         public String fingerprint() {
-            return ModelOption.fingerprint(classifier.model());
+            return ModelFingerprint.of(classifier.model());
         }
 
         @Override
         public List<String> featureColumns() {
-            return classifier.model().featureColumns();
+            return classifier.featureColumns();
         }
 
         @Override
         public Margin margin() {
-            return Margin.of(classifier.model());
+            return Margin.of(classifier);
         }
 
         @Override

@@ -133,7 +133,7 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
-        columns.addFeatures(second.model().featureColumns());
+        columns.addFeatures(second.featureColumns());
         MultiLabelCorpus all = columns.readMultiLabel(
                 console, data, separator.value(), Optional.of(first.model().manifest()));
         Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.model().manifest(), all.texts()));
@@ -162,8 +162,8 @@ public final class CompareCommand extends BaseCommand {
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
         Model modelA = read(nameA);
         Model modelB = read(nameB);
-        columns.addFeatures(modelA.featureColumns());
-        columns.addFeatures(modelB.featureColumns());
+        columns.addFeatures(ModelImpl.of(modelA).featureColumns());
+        columns.addFeatures(ModelImpl.of(modelB).featureColumns());
         Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
         Corpus given = columns.readForModel(console, data, withColumns.manifest());
         if (TopicTrial.appliesTo(modelA, given) && TopicTrial.appliesTo(modelB, given)) {

@@ -102,7 +102,7 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
     private static Model withLabelThreshold(Model model) {
         List<String> dropped = model.dropLabels();
         return dropped.size() == 1
-                ? model.withThreshold(dropped.getFirst(), model.policy().drop())
+                ? ModelImpl.of(model).withThreshold(dropped.getFirst(), model.policy().drop())
                 : model;
     }
 

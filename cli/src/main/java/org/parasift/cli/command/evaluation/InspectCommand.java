@@ -18,6 +18,7 @@ import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.output.Figures;
@@ -112,7 +113,7 @@ public final class InspectCommand extends BaseCommand {
                 .map(trees -> trees.columns().size() + " columns under " + NumberFormats.count(trees.size(), "tree"))
                 .orElseGet(() -> model.network().isPresent() ? "read by a network" : Integer.toString(model.size()));
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
-                + ModelOption.bytes(model).length + " bytes"
+                + ModelOutput.bytes(model).length + " bytes"
                 + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
                 + "\nlink         " + model.link() + "\n"

@@ -20,6 +20,7 @@ import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.evaluation.TuningGoal.OfLabel;
@@ -149,14 +150,14 @@ public final class TuneCommand extends BaseCommand {
         OptionalDouble topic = ModelImpl.of(changed).topicModel().stream()
                 .mapToDouble(TopicModel::threshold)
                 .findFirst();
-        TuningReport report = stored(changed.thresholds(), topic, writer(changed));
+        TuningReport report = stored(ModelImpl.of(changed).thresholds(), topic, writer(changed));
         String cleaning =
                 ModelImpl.of(changed).isCleaner() ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n" : "";
         return new TuningReport(report.text() + cleaning, report.json(), report.tuned(), report.objection());
     }
 
     private TuningReport store(MultiLabelModel changed) {
-        return stored(changed.thresholds(), OptionalDouble.empty(), writer(changed));
+        return stored(MultiLabelModelImpl.of(changed).thresholds(), OptionalDouble.empty(), writer(changed));
     }
 
     /** Reports the thresholds of a model that the options have changed. */
@@ -184,7 +185,7 @@ public final class TuneCommand extends BaseCommand {
         MultiLabelCorpus corpus = columns.readMultiLabel(console, data, separator.value(), Optional.of(old.manifest()));
         EncoderMessages.encode(console, MultiLabelModelImpl.of(old).recipe(), corpus.texts());
         return search(LabelTrials.of(classifier, corpus, target.label()), target)
-                .ofLabel(threshold -> writer(old.withThreshold(target.label(), threshold)));
+                .ofLabel(threshold -> writer(classifier.withThreshold(target.label(), threshold).model()));
     }
 
     private TuningReport tune(TuningGoal given) throws IOException {
@@ -205,19 +206,20 @@ public final class TuneCommand extends BaseCommand {
             return new DropTuningRun(given.ofRemovals(), review, unit, anyway).report(old, corpus, this::writer);
         }
         OfLabel target = resolved(given.ofLabel().get(), old.labels());
-        return search(LabelTrials.of(ParagraphClassifier.of(old), corpus, target.label()), target)
-                .ofLabel(threshold -> writer(old.withThreshold(target.label(), threshold)));
+        ParagraphClassifier classifier = ParagraphClassifier.of(old);
+        return search(LabelTrials.of(classifier, corpus, target.label()), target)
+                .ofLabel(threshold -> writer(classifier.withThreshold(target.label(), threshold).model()));
     }
 
     private TuningReport tuneTopic(Model old, Corpus articles, OfLabel target) {
-        TopicTrial topic = new TopicTrial(
-                old, ArticleCleaner.of(ParagraphClassifier.of(old)), TopicTrial.articles(articles, List.of(old)));
+        ParagraphClassifier classifier = ParagraphClassifier.of(old);
+        TopicTrial topic = new TopicTrial(old, ArticleCleaner.of(classifier), TopicTrial.articles(articles, List.of(old)));
         if (topic.relevant().ownThreshold().isEmpty()) {
             throw new NoModelException(model.shown()
                     + ": the labels are on whole articles, but the topic filter is off (expected a model with one)");
         }
         return search(target.label().equals(TopicTrial.ON_TOPIC) ? topic.relevant() : topic.others(), target)
-                .ofTopic(topic, threshold -> writer(old.withSubjectThreshold(threshold)));
+                .ofTopic(topic, threshold -> writer(classifier.topicThreshold(threshold).model()));
     }
 
     private NoModelException withoutLabel(List<String> labels, String advice) {
@@ -241,11 +243,11 @@ public final class TuneCommand extends BaseCommand {
     }
 
     private ModelWriter writer(Model tuned) {
-        return file -> ModelOption.write(console, model.keepingMarkup(tuned), file);
+        return file -> ModelOutput.write(console, model.keepingMarkup(tuned), file);
     }
 
     private ModelWriter writer(MultiLabelModel tuned) {
-        return file -> ModelOption.write(console, tuned, file);
+        return file -> ModelOutput.write(console, tuned, file);
     }
 
     /** Writes the model if it may be, and then the summary. */

@@ -11,6 +11,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -168,7 +169,7 @@ public final class AdaptCommand extends BaseCommand {
 
     /** Writes the model, and returns the lines that say so. */
     private String write(Model adapted, Path to) throws IOException {
-        ModelOption.write(console, adapted, to);
+        ModelOutput.write(console, adapted, to);
         return OptionValues.isDash(to)
                 ? "wrote     standard output\n"
                 : "wrote     " + to + "\n" + TrainingText.nextCommand("clean", to);

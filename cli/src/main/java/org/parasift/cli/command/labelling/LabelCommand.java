@@ -14,6 +14,7 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
@@ -174,7 +175,7 @@ public final class LabelCommand extends BaseCommand {
         if (Files.exists(to) && !isTrainedFrom(to, labels)) {
             throw new IOException(to + ": already exists and was not trained from " + labels + "; rename or delete it");
         }
-        ModelOption.write(console, result, to);
+        ModelOutput.write(console, result, to);
     }
 
     private static boolean isTrainedFrom(Path model, Path labels) throws IOException {

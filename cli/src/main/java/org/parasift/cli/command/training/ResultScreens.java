@@ -169,7 +169,7 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
     }
 
     private static void threshold(Screen screen, Model model) {
-        if (!model.thresholds().isEmpty()) {
+        if (!ModelImpl.of(model).thresholds().isEmpty()) {
             screen.add("threshold", TrainingText.labelRule(model));
         } else if (model.labelThresholds().size() == 2) {
             screen.add("threshold", "chosen for macro F1: " + TrainingText.labelRule(model));

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -135,7 +136,7 @@ public final class TrainTopicCommand extends BaseCommand {
         earlier.requireHashes(DATA_HASH::equals, Set.of(hash));
         console.describe(
                 OwnTopicText.of(source, result, aim.isPresent())
-                        + ModelOption.writeAndDescribe(console, result.model(), output),
+                        + ModelOutput.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
     }
 

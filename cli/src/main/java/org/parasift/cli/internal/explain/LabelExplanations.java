@@ -24,7 +24,7 @@ public record LabelExplanations(MultiLabelClassifier classifier, List<String> re
         out.append("labels: " + (prediction.labels().isEmpty() ? "none" : String.join("; ", prediction.labels())));
         out.append(" (" + MultiLabelText.rule(classifier.model()) + ")\n\n");
         for (String label : labelsToExplain(prediction)) {
-            Double own = classifier.model().thresholds().get(label);
+            Double own = classifier.thresholds().get(label);
             out.append(label + ", probability " + NumberFormats.probability(prediction.probability(label))
                     + (own == null ? "" : ", own threshold " + own)
                     + (prediction.labels().contains(label) ? "; predicted\n" : "; not predicted\n"));

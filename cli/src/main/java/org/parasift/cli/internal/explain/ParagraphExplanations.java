@@ -132,7 +132,7 @@ public final class ParagraphExplanations {
 
     /** Compares each label that has a threshold of its own with that threshold. */
     private String thresholds(Verdict verdict) {
-        return classifier.model().thresholds().entrySet().stream()
+        return classifier.thresholds().entrySet().stream()
                 .map(own -> "; P(" + own.getKey() + ") " + NumberFormats.probability(verdict.probability(own.getKey()))
                         + ", predicted from " + own.getValue())
                 .collect(Collectors.joining());

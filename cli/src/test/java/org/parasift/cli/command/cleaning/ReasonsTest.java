@@ -17,6 +17,7 @@ import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.features.internal.sparse.IdfTable;
 
 /** A decision or refusal that would surprise comes with its reason. */
@@ -37,7 +38,7 @@ class ReasonsTest {
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.9);
         Path model = Files.write(
                 root.resolve("undecided.psm"),
-                ModelOption.bytes(
+                ModelOutput.bytes(
                         ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(undecided)));
 
         assertThat(Run.in(root, STORY, "classify", "-", "-m", model, "--to=text")

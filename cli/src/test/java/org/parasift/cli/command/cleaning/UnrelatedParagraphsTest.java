@@ -15,6 +15,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.ModelFingerprint;
 
 /** The commands on an article with a plain advertisement and plain gossip. */
 class UnrelatedParagraphsTest {
@@ -48,7 +49,7 @@ class UnrelatedParagraphsTest {
     @Test
     void aResumedRunNoticesTheOption() {
         Model model = ParagraphClassifier.builtIn().model();
-        assertThat(ModelOption.fingerprint(model.keepUnrelated())).isNotEqualTo(ModelOption.fingerprint(model));
+        assertThat(ModelFingerprint.of(model.keepUnrelated())).isNotEqualTo(ModelFingerprint.of(model));
     }
 
     @ParameterizedTest

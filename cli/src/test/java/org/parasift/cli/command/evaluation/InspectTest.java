@@ -1,4 +1,5 @@
 package org.parasift.cli.command.evaluation;
+import org.parasift.classify.ParagraphClassifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ class InspectTest {
     @Test
     void jsonHasTheWordsAndTheThresholds() throws IOException {
         Path strict = folder.resolve("strict.psm");
-        ModelFile.write(ModelFile.read(folder.resolve("sections.psm")).withThreshold("sport", 0.8), strict);
+        ModelFile.write(ParagraphClassifier.load(folder.resolve("sections.psm")).withThreshold("sport", 0.8).model(), strict);
 
         JsonNode json = new ObjectMapper().readTree(run("inspect", strict, "--json", "--features", "2"));
         assertThat(json.at("/thresholds/sport").asDouble()).isEqualTo(0.8);

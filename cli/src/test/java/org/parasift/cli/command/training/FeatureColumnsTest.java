@@ -69,7 +69,7 @@ class FeatureColumnsTest {
     @Test
     void javaTrainsTheSameModelAndNeedsTheSameColumns() throws IOException {
         ParagraphClassifier loaded = ParagraphClassifier.load(model);
-        assertThat(loaded.model().featureColumns()).isEqualTo(COLUMNS);
+        assertThat(loaded.featureColumns()).isEqualTo(COLUMNS);
         assertThat(Training.of(corpus(train, COLUMNS)).run().classifier().classifyText("talks", COSTLY))
                 .isEqualTo(loaded.classifyText("talks", COSTLY));
         Explanation explanation = loaded.explainText("talks", COSTLY);
@@ -251,7 +251,7 @@ class FeatureColumnsTest {
 
     private static double accuracy(Path file) throws IOException {
         ParagraphClassifier classifier = ParagraphClassifier.load(file);
-        return Evaluation.of(classifier, corpus(test, classifier.model().featureColumns()))
+        return Evaluation.of(classifier, corpus(test, classifier.featureColumns()))
                 .scores()
                 .accuracy();
     }

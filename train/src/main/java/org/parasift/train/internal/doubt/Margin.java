@@ -1,4 +1,6 @@
 package org.parasift.train.internal.doubt;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.ParagraphClassifier;
 
 import java.util.List;
 import java.util.Map;
@@ -13,24 +15,26 @@ import org.parasift.classify.MultiLabelModel;
  * prediction. Immutable and thread-safe.
  */
 public sealed interface Margin {
-    static Margin of(Model model) {
+    static Margin of(ParagraphClassifier classifier) {
+        Model model = classifier.model();
         List<Double> values = model.labelThresholds();
         Map<String, Double> relative = IntStream.range(0, values.size())
                 .boxed()
                 .collect(Collectors.toUnmodifiableMap(model.labels()::get, values::get));
-        return new OneLabel(model.labels(), relative, model.thresholds());
+        return new OneLabel(model.labels(), relative, classifier.thresholds());
     }
 
-    static Margin of(MultiLabelModel model) {
+    static Margin of(MultiLabelClassifier classifier) {
+        MultiLabelModel model = classifier.model();
         return new SeveralLabels(
-                model.labels(), model.threshold(), model.thresholds(), model.predictsAtLeastOneLabel());
+                model.labels(), model.threshold(), classifier.thresholds(), model.predictsAtLeastOneLabel());
     }
 
     /** Returns the margin of a prediction, given its labels and the probability of any label. */
     double of(List<String> predicted, ToDoubleFunction<String> probability);
 
     /**
-     * The margin to the nearest other label, by the rules of {@link Model#withThreshold}.
+     * The margin to the nearest other label, by the rules of {@link ParagraphClassifier#withThreshold}.
      *
      * @param relative the thresholds that training selected, if any
      * @param fixed the thresholds that the user has set

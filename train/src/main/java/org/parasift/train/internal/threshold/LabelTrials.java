@@ -33,23 +33,24 @@ public final class LabelTrials {
                 label,
                 test,
                 test.rows().stream().map(row -> row.label().equals(label)).toList(),
-                ownThreshold(model, label),
+                ownThreshold(classifier, label),
                 false,
                 outputs(classifier, test.rows(), label),
                 threshold -> outputs(classifier.withThreshold(label, threshold), test.rows(), label));
     }
 
     /** Unless the user has set a threshold, one of more than two labels is predicted if it beats the others. */
-    private static OptionalDouble ownThreshold(Model model, String label) {
-        Double set = model.thresholds().get(label);
+    private static OptionalDouble ownThreshold(ParagraphClassifier classifier, String label) {
+        Model model = classifier.model();
+        Double set = classifier.thresholds().get(label);
         if (set != null) {
             return OptionalDouble.of(set);
         }
         if (model.labels().size() > 2) {
             return OptionalDouble.empty();
         }
-        if (!model.thresholds().isEmpty()) {
-            return OptionalDouble.of(1 - model.thresholds().firstEntry().getValue());
+        if (!classifier.thresholds().isEmpty()) {
+            return OptionalDouble.of(1 - classifier.thresholds().firstEntry().getValue());
         }
         List<Double> relative = model.labelThresholds();
         return OptionalDouble.of(
@@ -78,7 +79,7 @@ public final class LabelTrials {
                 IntStream.range(0, corpus.size())
                         .mapToObj(text -> corpus.labels(text).contains(label))
                         .toList(),
-                OptionalDouble.of(model.thresholds().getOrDefault(label, model.threshold())),
+                OptionalDouble.of(classifier.thresholds().getOrDefault(label, model.threshold())),
                 false,
                 outputs(classifier, corpus, label),
                 threshold -> outputs(classifier.withThreshold(label, threshold), corpus, label));

@@ -1,4 +1,7 @@
 package org.parasift.train.internal.tuning;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,7 +15,7 @@ import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.internal.math.weights.FixedThresholds;
 
 /**
- * The thresholds that a user sets, as {@link Model#withThreshold} applies them.
+ * The thresholds that a user sets, as {@link ParagraphClassifier#withThreshold} applies them.
  *
  * @param byLabel the probability from which each label is predicted
  */
@@ -60,7 +63,7 @@ public record UserThresholds(Map<String, Double> byLabel) {
     }
 
     public Model applyTo(Model model) {
-        Model changed = model;
+        ModelImpl changed = ModelImpl.of(model);
         for (Map.Entry<String, Double> threshold : byLabel.entrySet()) {
             changed = changed.withThreshold(threshold.getKey(), threshold.getValue());
         }
@@ -68,7 +71,7 @@ public record UserThresholds(Map<String, Double> byLabel) {
     }
 
     public MultiLabelModel applyTo(MultiLabelModel model) {
-        MultiLabelModel changed = model;
+        MultiLabelModelImpl changed = MultiLabelModelImpl.of(model);
         for (Map.Entry<String, Double> threshold : byLabel.entrySet()) {
             changed = changed.withThreshold(threshold.getKey(), threshold.getValue());
         }

@@ -132,13 +132,13 @@ class WordRankingTest {
         ModelFile.write(WordRanking.addTo(fit(VECTORS, TrainerSpec.USUAL), ROWS), bytes);
         Model model = ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()));
 
-        assertThat(model.strongestWords("sport"))
+        assertThat(ParagraphClassifier.of(model).strongestWords("sport"))
                 .isSortedAccordingTo(Comparator.comparingDouble(word -> -word.effect()));
-        assertThat(words(model.strongestWords("sport")))
+        assertThat(words(ParagraphClassifier.of(model).strongestWords("sport")))
                 .startsWith("goal")
                 .contains("striker")
                 .doesNotContain("the", "bank");
-        assertThatIllegalArgumentException().isThrownBy(() -> model.strongestWords("news"));
+        assertThatIllegalArgumentException().isThrownBy(() -> ParagraphClassifier.of(model).strongestWords("news"));
     }
 
     @Test
@@ -146,18 +146,18 @@ class WordRankingTest {
         Model model = WordRanking.addTo(fit(VECTORS, TrainerSpec.USUAL), ROWS);
         assertThat(ParagraphClassifier.of(model).explainText(SECRET).reasons())
                 .anyMatch(reason -> reason.feature().equals("word:" + SECRET));
-        assertThat(words(model.strongestWords("sport"))).noneMatch(word -> word.contains(SECRET));
+        assertThat(words(ParagraphClassifier.of(model).strongestWords("sport"))).noneMatch(word -> word.contains(SECRET));
     }
 
     @Test
     void theWeightsOfNaiveBayesAreComparedBetweenTheLabels() {
         Model model = WordRanking.addTo(fit("", TrainerSpec.parse("naive-bayes")), ROWS);
-        assertThat(words(model.strongestWords("weather"))).startsWith("rain");
+        assertThat(words(ParagraphClassifier.of(model).strongestWords("weather"))).startsWith("rain");
     }
 
     @Test
     void aModelWithoutARankingListsWordsByTheirWeights() {
-        assertThat(words(fit(VECTORS, TrainerSpec.USUAL).strongestWords("money"))
+        assertThat(words(ParagraphClassifier.of(fit(VECTORS, TrainerSpec.USUAL)).strongestWords("money"))
                         .subList(0, 3))
                 .contains("bank");
     }
@@ -172,7 +172,7 @@ class WordRankingTest {
         MultiLabelClassifier classifier =
                 Training.ofMultiLabel(texts, labels).run().multiLabelClassifier();
 
-        assertThat(words(classifier.model().strongestWords("weather"))).startsWith("rain");
+        assertThat(words(classifier.strongestWords("weather"))).startsWith("rain");
         assertThat(classifier.explain("heavy snow", "weather"))
                 .map(Reason::feature)
                 .containsExactlyInAnyOrder("bias", "word:heavy", "word:snow");

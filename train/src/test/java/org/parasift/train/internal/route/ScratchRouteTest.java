@@ -117,7 +117,7 @@ class ScratchRouteTest {
         assertThat(ModelFile.read(files.model()).manifest())
                 .containsAllEntriesOf(new ObjectMapper()
                         .convertValue(manifest, new com.fasterxml.jackson.core.type.TypeReference<>() {}));
-        assertThat(ModelFile.read(files.model()).strongestWords("spam")).isNotEmpty();
+        assertThat(ParagraphClassifier.load(files.model()).strongestWords("spam")).isNotEmpty();
     }
 
     @Test
@@ -157,7 +157,7 @@ class ScratchRouteTest {
         Outcome.SingleLabel compact = Runs.train(data, options.maxFeatures(20), Progress.NONE);
         assertThat(ModelImpl.of(compact.model()).size()).isEqualTo(20);
         assertThat(compact.evaluation().scores().accuracy()).isEqualTo(1);
-        assertThat(reloaded(compact).model().strongestWords("sport")).isNotEmpty();
+        assertThat(reloaded(compact).strongestWords("sport")).isNotEmpty();
     }
 
     @Test

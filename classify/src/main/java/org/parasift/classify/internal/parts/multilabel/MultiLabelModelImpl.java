@@ -132,7 +132,6 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         return labels;
     }
 
-    @Override
     public List<String> featureColumns() {
         return recipe.columnNames();
     }
@@ -151,18 +150,15 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         return probability(rule.threshold());
     }
 
-    @Override
     public SortedMap<String, Double> thresholds() {
         return rule.fixed().byName(labels::get);
     }
 
-    @Override
     public MultiLabelModelImpl withThreshold(String label, double probability) {
         LabelRule changed = rule.withFixed(rule.fixed().with(LabelList.indexOf(label, labels), probability));
         return new MultiLabelModelImpl(this, changed, strongest);
     }
 
-    @Override
     public List<WordEffect> strongestWords(String label) {
         return StrongestTerms.words(strongestTerms(label));
     }
