@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.io.internal.stream.AtomicFile;
+import org.parasift.io.internal.stream.CompressedOutput;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 
 /**

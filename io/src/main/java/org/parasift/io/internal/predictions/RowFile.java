@@ -20,7 +20,7 @@ import org.parasift.io.internal.json.JsonStrings;
 import org.parasift.io.internal.record.RowExcerpt;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.stream.AtomicFile;
-import org.parasift.io.internal.write.CompressedOutput;
+import org.parasift.io.internal.stream.CompressedOutput;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.io.internal.write.OutputNames;
 
