@@ -16,6 +16,8 @@ public final class RandomRecords {
     private static final List<String> VALUES =
             List.of("1.50E+2", "null", "\"x]}, \\\" y\"", "[1, {\"a\": []}]", "12345678901234567890", "\"\\u00e9\"");
 
+    private static final List<String> COMMENTS = List.of("// next,", "# [old], {new}", "// see \"key\":", "// 5\" disk");
+
     private final Random random;
     private final StringBuilder input = new StringBuilder();
     private final StringBuilder cleaned = new StringBuilder();
@@ -70,15 +72,21 @@ public final class RandomRecords {
         isRecordLines = shape == 0;
         space = shape < 2 ? pick(List.of("", " ")) : pick(List.of("", " ", lineEnd + "  "));
         switch (shape) {
-            case 0 -> repeat(1, () -> record(true), lineEnd + pick(List.of("", "", lineEnd)));
+            case 0 -> repeat(1, () -> afterComment(() -> record(true)), lineEnd + pick(List.of("", "", lineEnd)));
             case 1 -> repeat(1, this::wrapper, lineEnd);
             case 2 -> record(true);
-            case 3 -> array(() -> record(true));
+            case 3 -> array(() -> afterComment(() -> record(true)));
             case 4 -> wrapper();
-            case 5 -> array(this::wrapper);
+            case 5 -> array(() -> afterComment(this::wrapper));
             default -> keyed();
         }
         add(pick(List.of("", lineEnd, lineEnd + lineEnd)));
+    }
+
+    /** Adds a value, which sometimes follows a comment. Only the top level and its arrays may have one. */
+    private void afterComment(Runnable value) {
+        add(random.nextBoolean() ? pick(COMMENTS) + lineEnd : "");
+        value.run();
     }
 
     private void wrapper() {
@@ -163,7 +171,7 @@ public final class RandomRecords {
         String header = String.join(separator, plain.apply("id"), plain.apply("text"), plain.apply("note")) + lineEnd;
         add(pick(List.of("", "", "\uFEFF")) + pick(List.of("", "", "Export of March" + lineEnd + lineEnd)) + header);
         repeat(
-                1,
+                0,
                 () -> {
                     add(pick(List.of("", "", "", lineEnd, separator + separator + lineEnd, header)));
                     add(plain.apply("r" + ids.size()) + separator);
@@ -172,7 +180,7 @@ public final class RandomRecords {
                     add(separator + pick(List.of("", "007", " padded ", "=1+1", quote.apply("a,\"b\""))));
                 },
                 lineEnd);
-        add(pick(List.of("", lineEnd, lineEnd + lineEnd)));
+        add(pick(List.of("", lineEnd, lineEnd + lineEnd, lineEnd + header)));
     }
 
     private void repeat(int least, Runnable element, String separator) {

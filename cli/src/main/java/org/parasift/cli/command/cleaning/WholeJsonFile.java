@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.record.JsonExcerpt;
 import org.parasift.io.internal.record.JsonRecord;
@@ -120,7 +121,7 @@ final class WholeJsonFile {
 
     /** Ends the open file. If there is none, the result is an empty log. */
     Result finish() {
-        Entry end = source.isEmpty() ? new Entry("", "") : records.end(Optional.empty(), "");
+        Entry end = source.isEmpty() ? new Entry("", "") : records.end(Optional.empty(), Remainder.NONE);
         Result result;
         if (size > LARGEST) {
             result = new TooLarge(source);

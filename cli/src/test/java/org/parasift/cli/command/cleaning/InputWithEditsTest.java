@@ -48,6 +48,7 @@ class InputWithEditsTest {
     @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
         [{'text':'Talks'}, null, {'url':'u'}]  => [{'text':'Talks', 'parasift': R}, null, {'url':'u', 'parasift': R}]
         [{'text':'Talks'}                      => [{'text':'Talks', 'parasift': R}, {'id': 'a:2', 'parasift': R}]␊
+        [{'text':'Talks'}, // more             => [{'text':'Talks', 'parasift': R}, // more␊{'id': 'a:2', 'parasift': R}]␊
         [[{'text':'Talks'},␊{'te               => [[{'text':'Talks', 'parasift': R},␊{'id': 'a:2', 'parasift': R}]]␊
         {'text':'Talks'}␊{'te␊{'n':1}␊         => {'text':'Talks', 'parasift': R}␊{'id': 'a:2', 'parasift': R}␊{'n':1, 'parasift': R}␊
         """)
@@ -58,6 +59,62 @@ class InputWithEditsTest {
                 .isEqualTo(1);
         assertThat(read(out)).isEqualTo(cleaned);
         assertThat(restore(out)).isEqualTo(expand(content));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        a.csv   => Export of March␊␊'id';'text'␊;␊␊
+        a.csv   => sep=;␊id;text
+        a.tsv   => Export of March␊␊id→text␊
+        a.json  => [␊  // nothing new␊]
+        a.json  => [[], []]␊
+        a.jsonl => # nothing new␊␊
+        """)
+    void aFileWithoutRecordsStaysAsItIs(String name, String content) throws IOException {
+        Path file = write(name, content);
+        assertThat(clean(file).succeeded().out()).isEqualTo(expand(content));
+        clean(file, "-o", file, "--removed", root.resolve("log")).succeeded();
+        assertThat(read(file)).isEqualTo(content);
+        assertThat(restore(file)).isEqualTo(expand(content));
+    }
+
+    @Test
+    void aTableWithoutRowsGetsTheAddedColumnsAndIsConverted() throws IOException {
+        Path table = write("a.tsv", "Export {March}␊␊id→text␊");
+        assertThat(shorten(Run.in(root, "", "predict", table).out()))
+                .isEqualTo("Export {March}␊␊id→text→parasift_label→parasift_probability␊");
+        assertThat(clean(table, "--to", "csv").out()).isEqualTo("id,text\n");
+        assertThat(clean(table, "--to", "json").out()).isEqualTo("[]\n");
+    }
+
+    /** A and B are records that stay, and X is one that is left out. */
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        a.json  => [A, // next␊X]            => [A // next␊]
+        a.json  => [A, /* x, */ X, B]        => [A /* x, */ , B]
+        a.json  => [A /* one */ , X]         => [A /* one */ ]
+        a.json  => [A, /*/ , */ X]           => [A /*/ , */ ]
+        a.json  => [ # first,␊X, A]          => [ # first,␊A]
+        a.json  => [A, // see 'b':␊X,␊B]     => [A // see 'b':␊,␊B]
+        a.jsonl => A␊# next,␊X␊B␊            => A␊# next,␊B␊
+        a.jsonl => X,␊A,␊B␊                  => A,␊B␊
+        """)
+    void aRecordThatIsLeftOutTakesItsCommaAndNoComment(String name, String content, String cleaned)
+            throws IOException {
+        Path out = root.resolve("out-" + name);
+        String input = content.replaceAll("[ABX]", "{'id': '$0', 'text': 'Talks'}");
+        Path dropped = write("ids", "X");
+        clean(write(name, input), "-o", out, "--removed", root.resolve("log"), "--drop-ids", dropped, "--skip-off-topic")
+                .succeeded();
+        assertThat(read(out)).isEqualTo(cleaned.replaceAll("[AB]", "{'id': '$0', 'text': 'Talks', 'parasift': R}"));
+        assertThat(restore(out)).isEqualTo(expand(input));
+    }
+
+    @Test
+    void aCommentIsNoKey() throws IOException {
+        assertThat(clean(write("a.json", "[ // see 'b':␊{'text': 'Talks'}]"), "--to", "jsonl")
+                        .out())
+                .startsWith(expand("{'text': 'Talks', 'parasift': {'id': 'a:1'"));
     }
 
     @Test
@@ -180,7 +237,7 @@ class InputWithEditsTest {
     void theLastEmptyRowsGetTheAddedColumns() throws IOException {
         assertThat(clean(write("a.csv", "id,text␊1,Talks␊,␊id,text␊,␊"), "--mark-duplicates")
                         .out())
-                .isEqualTo("id,text,parasift_duplicate_of\n1,Talks,\n,,\n,,\n");
+                .isEqualTo("id,text,parasift_duplicate_of\n1,Talks,\n,,\nid,text,parasift_duplicate_of\n,,\n");
     }
 
     @Test

@@ -2,14 +2,18 @@ package org.parasift.cli.command.cleaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +24,11 @@ import org.parasift.cli.testing.RandomRecords;
 
 /** Properties of generated JSON and tables: nothing but the text and Parasift's own fields changes, and restore undoes it. */
 class OnlyTheTextChangesTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
+            .build();
     private static final String RESULTS = ",\\s*\"parasift\": \\{(\"([^\"\\\\]|\\\\.)*+\"|[^{}\"])*+\\}";
+    private static final Pattern COMMENT = Pattern.compile("(//|#) .*\\R");
 
     @TempDir
     Path root;
@@ -108,6 +115,7 @@ class OnlyTheTextChangesTest {
                 .isEqualTo(records.ids().stream()
                         .filter(id -> !dropped.contains(id))
                         .toList());
+        assertThat(comments(Files.readString(out))).isEqualTo(comments(records.input()));
         assertThat(outlets(values)).isEqualTo(outlets(parse(records.input())));
         assertThat(run("restore", out, "--removed", log()).out()).isEqualTo(records.input());
     }
@@ -175,6 +183,10 @@ class OnlyTheTextChangesTest {
                 .flatMap(value -> value.findValues("parasift").stream())
                 .map(results -> results.path("id").asText())
                 .toList();
+    }
+
+    private static List<String> comments(String json) {
+        return COMMENT.matcher(json).results().map(MatchResult::group).toList();
     }
 
     private static List<JsonNode> outlets(List<JsonNode> values) {

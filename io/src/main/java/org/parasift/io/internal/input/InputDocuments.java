@@ -28,6 +28,7 @@ import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.ReadProgress;
@@ -61,7 +62,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private FolderFiles.Entry source = new FolderFiles.Entry("", "");
     private @Nullable DocumentReader reader;
     private @Nullable InputDocument ahead;
-    private String blank = "";
+    private Remainder remainder = Remainder.NONE;
     private boolean keepsFilesApart;
     private boolean waitsForPipes;
     private long replaced;
@@ -346,7 +347,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             if (options.firstLine() == 1 && columns != null && !columns.hasWarned(source.name())) {
                 texts.report(InputFiles.shown(source.name()), notices);
             }
-            blank = done.blank();
+            remainder = done.remainder();
             header = done.header();
             done.close();
         }
@@ -365,7 +366,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
                     input.bytes(),
                     source,
                     input.options(),
-                    keepsFilesApart ? "" : blank,
+                    keepsFilesApart ? "" : remainder.text(),
                     share.mayBlock(name) && !waitsForPipes);
         } catch (IOException | RuntimeException e) {
             raw.close();
@@ -384,8 +385,8 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     }
 
     /** {@return the text after the last record of the last finished JSON file or table, such as blank lines} */
-    public String blank() {
-        return blank;
+    public Remainder blank() {
+        return remainder;
     }
 
     /** {@return the header of the last finished file, even if it had no rows, or empty if it was not a table} */

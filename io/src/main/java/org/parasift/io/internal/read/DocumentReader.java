@@ -10,6 +10,7 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.ids.UniqueIds;
@@ -128,9 +129,9 @@ public abstract class DocumentReader implements Closeable {
         return Optional.empty();
     }
 
-    /** Returns the blank lines after the last record verbatim, once the end has been reached. */
-    public String blank() {
-        return "";
+    /** Returns what follows the last record, once the end has been reached. */
+    public Remainder remainder() {
+        return Remainder.NONE;
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.Origin.ParagraphRow;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
@@ -267,7 +268,7 @@ final class Records extends DocumentReader {
     }
 
     @Override
-    public String blank() {
-        return reader.rest();
+    public Remainder remainder() {
+        return new Remainder(emptyOrigin(), reader.rest(), reader.restOfTable());
     }
 }

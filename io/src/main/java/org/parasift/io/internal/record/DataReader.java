@@ -121,6 +121,11 @@ public abstract class DataReader implements Closeable {
         return "";
     }
 
+    /** {@return the {@link #rest} of a CSV or TSV file, as the lines before a row that it lacks} */
+    public Optional<RowExcerpt> restOfTable() {
+        return Optional.empty();
+    }
+
     /** {@return whether the records read so far are paragraphs of articles rather than separate texts} */
     public boolean inArticles() {
         return articles().inArticles();

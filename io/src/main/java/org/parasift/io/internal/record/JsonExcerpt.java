@@ -1,5 +1,7 @@
 package org.parasift.io.internal.record;
 
+import org.parasift.io.internal.json.JsonGaps;
+
 /**
  * A record as it appears in a JSON file, with the text around it.
  *
@@ -54,16 +56,8 @@ public record JsonExcerpt(String before, String body, String lineEnd, String tai
 
     /** Returns the offset in {@link #before} of the record's key, or its length if the record is no member of an object. */
     public int keyStart() {
-        String text = before.stripTrailing();
-        if (!text.endsWith(":")
-                || !text.substring(0, text.length() - 1).stripTrailing().endsWith("\"")) {
-            return before.length();
-        }
-        // Inside the key, a quotation mark follows a backslash.
-        int start = text.lastIndexOf('"', text.lastIndexOf('"') - 1);
-        while (start > 0 && text.charAt(start - 1) == '\\') {
-            start = text.lastIndexOf('"', start - 1);
-        }
-        return start < 0 ? before.length() : start;
+        int colon = before.stripTrailing().endsWith(":") ? JsonGaps.lastTokenIf(before, ':') : -1;
+        int key = colon < 0 ? -1 : JsonGaps.lastTokenIf(before.substring(0, colon), '"');
+        return key < 0 ? before.length() : key;
     }
 }

@@ -38,7 +38,7 @@ public final class RowExcerpt {
         }
     }
 
-    /** Creates an excerpt, whose row is null if it was too large to keep. */
+    /** Creates an excerpt, whose row is null if it was too large to keep, or if the file ends after the lines. */
     public RowExcerpt(Gap before, @Nullable DelimitedRow row, char separator) {
         this.before = before;
         this.row = row;
@@ -60,11 +60,11 @@ public final class RowExcerpt {
             copied = end;
         }
         lines.append(before.text(copied, before.bytes.length()));
-        return widenEmptyRows(lines.toString(), separator, addedColumns.size());
+        return widenEmptyRows(lines.toString(), addedColumns.size());
     }
 
     /** Adds so many cells to each line that has only separators. */
-    public static String widenEmptyRows(String lines, char separator, int count) {
+    private String widenEmptyRows(String lines, int count) {
         String one = String.valueOf(separator);
         return Pattern.compile("(?m)^(?:" + Pattern.quote(one) + ")++$")
                 .matcher(lines)

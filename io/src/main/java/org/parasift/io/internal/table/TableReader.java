@@ -127,6 +127,11 @@ public final class TableReader extends DataReader {
         return new String(skipped.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
+    @Override
+    public Optional<RowExcerpt> restOfTable() {
+        return Optional.of(new RowExcerpt(gap(), null, layout.separator()));
+    }
+
     private @Nullable DataRecord read() throws IOException {
         for (DelimitedRow row = nextRow(); row != null; row = nextRow()) {
             if (blankLines > 0 && (row.isOversized() || !isEmpty(row))) {
@@ -175,12 +180,16 @@ public final class TableReader extends DataReader {
 
     /** Returns the excerpt of a row, which is null if it is oversized. */
     private RowExcerpt excerpt(@Nullable DelimitedRow row) {
-        RowExcerpt.Gap before = skipped.isEmpty()
-                ? RowExcerpt.Gap.NONE
-                : new RowExcerpt.Gap(skipped.toString(), List.copyOf(headerEnds));
+        RowExcerpt.Gap before = gap();
         skipped.setLength(0);
         headerEnds.clear();
         return new RowExcerpt(before, row, layout.separator());
+    }
+
+    private RowExcerpt.Gap gap() {
+        return skipped.isEmpty()
+                ? RowExcerpt.Gap.NONE
+                : new RowExcerpt.Gap(skipped.toString(), List.copyOf(headerEnds));
     }
 
     private @Nullable DelimitedRow nextRow() throws IOException {

@@ -12,6 +12,7 @@ import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.log.RemovedRecord;
 import org.parasift.io.internal.markdown.FrontMatter;
@@ -194,12 +195,12 @@ public final class CleanedRecords {
     }
 
     /** Formats the end of the input, given the header of the last file and the text after its last record. */
-    public Entry end(Optional<TableRow.Header> header, String rest) {
+    public Entry end(Optional<TableRow.Header> header, Remainder rest) {
         if (writer == null) {
             return new Entry("", "");
         }
         String text = writer.end(header, rest);
-        return new Entry(text, options.logged ? RemovedRecord.end(rest, text.length()) : "");
+        return new Entry(text, options.logged ? RemovedRecord.end(rest.text(), text.length()) : "");
     }
 
     /** Removes the warning about the fields of wrappers if the output has them. Call it after the last record. */

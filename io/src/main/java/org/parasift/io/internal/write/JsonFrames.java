@@ -1,6 +1,7 @@
 package org.parasift.io.internal.write;
 
 import java.util.Optional;
+import org.parasift.io.internal.json.JsonGaps;
 import org.parasift.io.internal.record.BrokenJson;
 import org.parasift.io.internal.record.JsonExcerpt;
 
@@ -91,6 +92,12 @@ final class JsonFrames {
         return take() + (mode == Mode.COPY ? "" : array.end());
     }
 
+    /** Returns the output for a file that has no record, and is copied. */
+    String copy(String file) {
+        mode = Mode.COPY;
+        return end(file);
+    }
+
     /** Returns whether the output, or its open container, has had no value because records were left out. */
     boolean lacksValue() {
         return dropsComma || !hasValue;
@@ -108,15 +115,17 @@ final class JsonFrames {
     /** Passes the text before a record that is left out, without the record's key and one comma. */
     private void passWithout(JsonExcerpt excerpt) {
         String before = excerpt.before().substring(0, excerpt.keyStart());
-        String stripped = before.stripTrailing();
-        boolean hasComma = stripped.endsWith(",");
-        pass(hasComma ? stripped.substring(0, stripped.length() - 1) : before);
-        dropsComma |= !hasComma && !open.isEmpty();
+        int comma = JsonGaps.lastTokenIf(before, ',');
+        pass(comma < 0 ? before : JsonGaps.withoutComma(before, comma));
+        dropsComma |= comma < 0 && (!open.isEmpty() || !hasValue);
     }
 
     /** Writes a value where the input may lack a comma or a line break for it. */
     private void insert(String value) {
         boolean isTopLevel = open.isEmpty() || hides;
+        if (JsonGaps.endsInLineComment(out.toString())) {
+            out.append('\n');
+        }
         if (followsValue && !isTopLevel) {
             out.append(", ");
         }
@@ -141,20 +150,21 @@ final class JsonFrames {
         if (open.isEmpty()) {
             return;
         }
-        int end = out.toString().stripTrailing().length();
-        if (end > 0 && out.charAt(end - 1) == ',') {
-            out.setLength(end - 1);
+        String written = out.toString();
+        int comma = JsonGaps.lastTokenIf(written, ',');
+        if (comma >= 0) {
+            out.replace(0, out.length(), JsonGaps.withoutComma(written, comma));
         }
         pass(new StringBuilder(open).reverse() + "\n");
     }
 
     private void pass(String text) {
         for (int at = 0, end; at < text.length(); at = end) {
-            end = tokenEnd(text, at);
+            end = JsonGaps.tokenEnd(text, at);
             char first = text.charAt(at);
             if (dropsComma && first == ',') {
                 dropsComma = false;
-                end = whitespaceEnd(text, end);
+                end = JsonGaps.whitespaceEnd(text, end);
             } else if (mode == Mode.COPY) {
                 track(first);
                 out.append(text, at, end);
@@ -181,7 +191,7 @@ final class JsonFrames {
 
     /** Notes the token that begins with a char. */
     private void track(char first) {
-        if (first <= ' ' || first == '\uFEFF' || isComment(first)) {
+        if (JsonGaps.isIgnored(first)) {
             return;
         }
         if (first == '[' || first == '{') {
@@ -191,37 +201,6 @@ final class JsonFrames {
         }
         dropsComma = false;
         followsValue = "[{,:".indexOf(first) < 0;
-    }
-
-    /** Returns the end of the string, comment or whitespace that begins at an offset, or else of its one char. */
-    private static int tokenEnd(String text, int start) {
-        char first = text.charAt(start);
-        if (first == '"') {
-            int at = start + 1;
-            while (at < text.length() && text.charAt(at) != '"') {
-                at += text.charAt(at) == '\\' ? 2 : 1;
-            }
-            return Math.min(text.length(), at + 1);
-        }
-        if (isComment(first)) {
-            String closing = text.startsWith("/*", start) ? "*/" : "\n";
-            int end = text.indexOf(closing, start + 1);
-            return end < 0 ? text.length() : end + closing.length();
-        }
-        return Math.max(start + 1, whitespaceEnd(text, start));
-    }
-
-    private static int whitespaceEnd(String text, int start) {
-        int end = start;
-        while (end < text.length() && text.charAt(end) <= ' ') {
-            end++;
-        }
-        return end;
-    }
-
-    /** A Markdown code fence counts as a comment. */
-    private static boolean isComment(char first) {
-        return first == '#' || first == '/' || first == '`';
     }
 
     private String take() {

@@ -7,9 +7,12 @@ import java.util.function.Supplier;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.document.Remainder;
+import org.parasift.io.internal.json.JsonGaps;
 import org.parasift.io.internal.objects.JsonReader;
 import org.parasift.io.internal.record.BrokenJson;
 import org.parasift.io.internal.record.JsonExcerpt;
+import org.parasift.io.internal.record.JsonExcerpt.Layout;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.record.JsonTable;
@@ -26,6 +29,7 @@ final class JsonOutput implements RecordWriter {
     /** The edited rows of a table in one object, which is written with its last row. */
     private final List<Optional<String>> tableRows = new ArrayList<>();
 
+    private volatile boolean hasRecord;
     private boolean hasLastRecord;
 
     JsonOutput(OutputTarget target) {
@@ -35,6 +39,7 @@ final class JsonOutput implements RecordWriter {
 
     @Override
     public Supplier<String> prepare(InputDocument document, Edit edit) {
+        hasRecord = true;
         Origin origin = document.origin();
         if (target.scope() == OutputTarget.Scope.ONE_RECORD) {
             String file = edit.omits() ? "" : ownFile(document, edit);
@@ -136,8 +141,16 @@ final class JsonOutput implements RecordWriter {
     }
 
     @Override
-    public String end(Optional<TableRow.Header> header, String rest) {
-        return order.flush() + frames.end(rest);
+    public String end(Optional<TableRow.Header> header, Remainder rest) {
+        // The lines of a table are not JSON, even if they have brackets.
+        String text = rest.tableLines().isPresent() ? "" : rest.text();
+        if (!hasRecord && !text.isBlank()) {
+            Layout layout = JsonGaps.lastTokenIf(text, ']') < 0 ? Layout.RECORD_LINES : Layout.DOCUMENT;
+            if (target.copies(rest.origin(), layout)) {
+                return frames.copy(rest.origin().encoding().isEmpty() ? text : text.replaceFirst("^\uFEFF", ""));
+            }
+        }
+        return order.flush() + frames.end(text);
     }
 
     /** Returns whether the last record of a file has been written. */

@@ -10,6 +10,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.record.JsonObject;
@@ -151,7 +152,7 @@ public final class PredictedRows {
     }
 
     /** Formats the end of the input, given the header of the last file and the text after its last record. */
-    public String end(Optional<TableRow.Header> header, String rest) {
+    public String end(Optional<TableRow.Header> header, Remainder rest) {
         TableRow.Header usual = new TableRow.Header(List.of("id", "text"), 1, ',', "\n", "");
         return writer == null ? "" : writer.end(Optional.of(header.orElse(usual)), rest);
     }
@@ -162,7 +163,7 @@ public final class PredictedRows {
         List<String> parts = new ArrayList<>();
         records.forEach(record ->
                 parts.add(array.next(prepare(record.text(), record.result()).get())));
-        parts.add(isTable() ? end(header, "") : array.end());
+        parts.add(isTable() ? end(header, Remainder.NONE) : array.end());
         return parts;
     }
 

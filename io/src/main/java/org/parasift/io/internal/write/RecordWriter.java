@@ -3,6 +3,7 @@ package org.parasift.io.internal.write;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.record.TableRow;
 
 /** Writes records with their edits as one table or JSON file. Only {@link #prepare} may be called from several threads. */
@@ -20,5 +21,5 @@ interface RecordWriter {
     boolean remembers(InputDocument document, boolean mayOmit);
 
     /** Returns the output after the last record, given the header and the remaining text of the last file. */
-    String end(Optional<TableRow.Header> header, String rest);
+    String end(Optional<TableRow.Header> header, Remainder rest);
 }

@@ -162,6 +162,11 @@ final class RegularTable {
         return lines.toString();
     }
 
+    /** Returns whether neither a row nor a placeholder has been passed. */
+    boolean isEmpty() {
+        return header == null && earlyPlaceholders.isEmpty();
+    }
+
     /** Returns the header line as it is written, or an empty string if there is none so far. */
     String headerLine() {
         return headerLine;

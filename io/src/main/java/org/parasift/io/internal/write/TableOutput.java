@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
+import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.record.RowExcerpt;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
@@ -55,7 +57,8 @@ final class TableOutput implements RecordWriter {
         if (rows.isEmpty()) {
             return () -> table.placeholder(document, edit.cells());
         }
-        boolean copies = copies(origin, rows.getFirst());
+        TableRow first = rows.getFirst();
+        boolean copies = first.excerpt().isPresent() && copies(origin, first.header());
         List<Supplier<String>> lines = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             lines.add(prepare(document, rows.get(i), edit.textOf(origin, i), edit, copies));
@@ -63,7 +66,7 @@ final class TableOutput implements RecordWriter {
         return () -> {
             String head = table.begin(document, rows);
             if (copies && copiedHead == null) {
-                copiedHead = before(rows.getFirst());
+                copiedHead = before(first.excerpt().orElseThrow(), first.header());
             }
             return (copies ? "" : head)
                     + order.addAll(target.scope() == OutputTarget.Scope.ONE_RECORD ? Origin.NONE : origin, lines);
@@ -71,10 +74,8 @@ final class TableOutput implements RecordWriter {
     }
 
     /** A table without a header gets one for added columns, and a single column gets quotes for the new separators. */
-    private boolean copies(Origin origin, TableRow first) {
-        TableRow.Header header = first.header();
-        return first.excerpt().isPresent()
-                && !csvSafe
+    private boolean copies(Origin origin, TableRow.Header header) {
+        return !csvSafe
                 && header.separator() < 0x80 // any other is a byte of another charset
                 && target.copiesTable(origin, header.separator())
                 && (columns.isEmpty() || (!header.isAbsent() && header.names().size() > 1));
@@ -82,7 +83,7 @@ final class TableOutput implements RecordWriter {
 
     private Supplier<String> prepare(
             InputDocument document, TableRow row, @Nullable String text, Edit edit, boolean copies) {
-        String before = copies ? before(row) : "";
+        String before = copies ? before(row.excerpt().orElseThrow(), row.header()) : "";
         RowExcerpt excerpt = row.excerpt().orElse(null);
         boolean isUndecodable = document instanceof InputDocument.Failed && excerpt != null && !excerpt.isText();
         // Such a row has lost cells, so it is written only if a column marks it as failed.
@@ -128,10 +129,10 @@ final class TableOutput implements RecordWriter {
     }
 
     /** Returns the lines before a row, with the columns that the input lacks. */
-    private String before(TableRow row) {
-        String lines = row.excerpt().orElseThrow().before(places(row.header()).added);
+    private String before(RowExcerpt excerpt, TableRow.Header header) {
+        String lines = excerpt.before(places(header).added);
         // Only the mark of UTF-8 stays.
-        return lines.startsWith("\uFEFF") && row.header().byteOrderMark().isEmpty() ? lines.substring(1) : lines;
+        return lines.startsWith("\uFEFF") && header.byteOrderMark().isEmpty() ? lines.substring(1) : lines;
     }
 
     @Override
@@ -145,20 +146,15 @@ final class TableOutput implements RecordWriter {
     }
 
     @Override
-    public String end(Optional<TableRow.Header> header, String rest) {
-        if (copiedHead != null) {
-            return order.flush() + (columns.isEmpty() || header.isEmpty() ? rest : widened(rest, header.get()));
+    public String end(Optional<TableRow.Header> header, Remainder rest) {
+        if (header.isPresent()
+                && rest.tableLines().isPresent()
+                && (copiedHead != null || (table.isEmpty() && copies(rest.origin(), header.get())))) {
+            return order.flush() + before(rest.tableLines().get(), header.get());
         }
         return header.or(table::headerOfPlaceholders)
-                        .map(names -> table.begin(names, false))
+                        .map(names -> table.begin(names, rest.origin().format() == Format.TSV))
                         .orElse("")
                 + order.flush();
-    }
-
-    /** Returns the blank lines and empty rows after the last row. A repeated header is omitted, because it would lack the added columns. */
-    private String widened(String rest, TableRow.Header header) {
-        String blank = rest.replaceAll("(?m)^.*[\\p{L}\\p{N}].*\\R?", "");
-        return RowExcerpt.widenEmptyRows(
-                blank, header.separator(), places(header).added.size());
     }
 }
