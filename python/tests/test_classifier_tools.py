@@ -160,3 +160,39 @@ def test_feature_columns_work_in_model_selection():
 def test_wrong_columns_and_labels_are_named(parameters, X, message):
     with pytest.raises(ValueError, match=message):
         TextClassifier(**parameters).fit(X, ["a", "b"])
+
+
+def test_compare_finds_the_better_classifier(either):
+    classifier, form = either
+    texts, y = [f"{text} Again." for text in TEXTS], form(LABELS)
+    with pickle.loads(pickle.dumps(classifier)).set_threshold(SPACE, 1) as worse:
+        result = worse.compare(classifier, texts, y)
+    assert result.conclusion.startswith("B is better than A")
+    assert result.metric == ("macro F1" if form is list else "micro F1")
+    assert 0 < result.interval[0] <= result.f1[1] - result.f1[0] <= result.interval[1]
+    assert result.p_value < 0.05
+    assert result.topic is None
+
+
+def test_compare_reads_the_feature_columns_of_both():
+    train, test = TICKETS[::2], TICKETS[1::2].assign(text=lambda rows: rows["text"] + " again")
+    plain = quick().fit(train["text"], train["label"])
+    with_columns = quick(feature_columns=["plan", "amount"]).fit(train, train["label"])
+    without, with_them = plain.compare(with_columns, test, test["label"]).f1
+    assert without < with_them
+
+
+def test_compare_refuses_classifiers_of_different_tasks(single, multi):
+    with pytest.raises(ValueError, match="only one of the classifiers assigns several labels"):
+        single.compare(multi, NEW, [SPORT, FOOD, SPACE])
+    with pytest.raises(ValueError, match="expected the same for both"):
+        multi.compare(quick().fit(TEXTS, [[str(label)] for label in LABELS]), NEW, [[SPORT], [FOOD], [SPACE]])
+    with pytest.raises(TypeError, match="other is a str"):
+        single.compare("model.psm", NEW, [SPORT, FOOD, SPACE])
+
+
+def test_training_texts_are_left_out_with_a_warning(either):
+    classifier, form = either
+    with pytest.warns(parasift.ParasiftWarning, match="training used 1 of the texts"):
+        rows = classifier.evaluate([TEXTS[0], NEW[2]], form([SPORT, SPACE]))
+    assert ([row.position for row in rows], rows.topic) == ([1], None)

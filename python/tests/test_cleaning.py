@@ -129,7 +129,8 @@ def test_a_model_with_other_labels_classifies_and_is_reloaded_when_it_changes(tm
         rows = [f"apple pear ripe {n},{labels[0]}\nhammer saw steel {n},{labels[1]}\n" for n in range(20)]
         (tmp_path / "data.csv").write_text("text,label\n" + "".join(rows))
         command_line("train", "data.csv", "-o", "own.psm")
-        assert [p.label for p in parasift.classify("ripe apple\nsteel hammer", model="own.psm")] == list(labels)
+        paragraphs = parasift.classify("ripe apple\nsteel hammer", model="own.psm")
+        assert [(p.label, p.decision) for p in paragraphs] == [(label, "KEEP") for label in labels]
     with pytest.raises(parasift.RecordError, match="its labels: food, hardware"):
         parasift.clean("ripe apple", model=tmp_path / "own.psm")
 
@@ -226,7 +227,8 @@ def test_the_examples_of_the_guide_run(tmp_path, monkeypatch):
     articles.to_csv("articles.csv")
     texts = about("sport", "sport", "sport", count=10) + about("food", "space", "food", count=10)
     pandas.DataFrame({"text": texts, "section": ["sport"] * 10 + ["other"] * 10}).to_csv("examples.csv")
-    shutil.copy(PROJECT / "docs/examples/tickets.csv", tmp_path)
+    for name in "tickets.csv", "relevance.csv":
+        shutil.copy(PROJECT / "docs/examples" / name, tmp_path)
     os.mkdir("articles")
     articles.to_json("articles/part.jsonl", orient="records", lines=True)
     names = {"text": SCRAPED, "title": "Talks", "html": PAGE.encode(), "texts": [SCRAPED]}

@@ -2,8 +2,10 @@
 
 import numpy
 import pytest
+from sklearn.base import clone
 from sklearn.ensemble import VotingClassifier
 from sklearn.model_selection import cross_val_predict
+from sklearn.multiclass import OneVsRestClassifier
 
 import parasift
 from parasift import TextClassifier
@@ -48,3 +50,16 @@ def test_a_drop_label_that_the_texts_do_not_show_is_refused():
     voting = VotingClassifier([("text", TextClassifier(drop_label="b"))])
     with pytest.raises(ValueError, match="expected the position of 'b' among the sorted labels"):
         voting.fit(TEXTS, ["a", "b", "c"] * 2)
+
+
+def test_drop_label_fine_tunes_in_any_estimator_that_encodes_labels():
+    wrapper = OneVsRestClassifier(TextClassifier(drop_label="spam")).fit(TEXTS, labels("on-topic"))
+    assert "fine-tun" in wrapper.estimators_[0].summary_
+
+
+def test_the_callers_own_numbers_are_not_taken_for_encoded_labels():
+    y = [0, 0, 0, 1, 1, 1]
+    classifier = TextClassifier(drop_label="spam")
+    for estimator, given in (classifier, numpy.array(y)), (clone(classifier), y):
+        with pytest.raises(ValueError, match=r"drop_label is 'spam' \(expected one of"):
+            estimator.fit(TEXTS, given)

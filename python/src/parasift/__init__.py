@@ -30,7 +30,7 @@ from ._errors import (
 )
 from ._options import Options
 from ._records import Site as _Site
-from ._results import Cleaned, Paragraph, Prediction, Span
+from ._results import Cleaned, Comparison, Evaluation, Paragraph, Prediction, Span, TopicCounts
 from ._templates import Template, Templates
 from ._training import CorrectedTopic, TrainedTopic, correct_topic, learn_templates, train_topic
 
@@ -38,7 +38,9 @@ __version__ = "3.0.0"
 __all__ = [
     "Cleaned",
     "Cleaner",
+    "Comparison",
     "CorrectedTopic",
+    "Evaluation",
     "JavaNotFoundError",
     "NotFittedError",
     "OffTopicWarning",
@@ -53,6 +55,7 @@ __all__ = [
     "Template",
     "Templates",
     "TextClassifier",
+    "TopicCounts",
     "TrainedTopic",
     "classify",
     "classify_many",

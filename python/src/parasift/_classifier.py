@@ -8,10 +8,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self
 
-from . import _arrays, _encoded_labels, _inputs, _labels, _saved_classes, _training
+from . import _arrays, _encoded_labels, _evaluation, _inputs, _labels, _saved_classes, _training
 from ._errors import not_fitted, warn
 from ._fitted import Fitted
-from ._results import Prediction
+from ._results import Comparison, Evaluation, Prediction
 
 _Fitted = Fitted  # pickles from before version 3.0 look for it here
 
@@ -58,6 +58,7 @@ class TextClassifier:
     summary_: str
 
     _fitted: Fitted | None = None
+    _is_clone: bool = False
     # For pickles from before version 0.9.
     most_probable: bool = False
     encoder: str | os.PathLike[str] | None = None
@@ -118,7 +119,7 @@ class TextClassifier:
             warn(f"{combined!r} counts as one class; for several labels per text, pass a list for each")
         options = {name: getattr(self, name) for name in _parameters(TextClassifier)}
         options["feature_columns"] = inputs.features
-        if _encoded_labels.are_encoded(targets):
+        if self._is_clone and _encoded_labels.may_be_encoded(y, targets):
             options = _encoded_labels.adapt(options, [record["text"] for record in records], targets)
         trained = _training.train_classifier(records, targets, options)
         fitted = Fitted.of(trained.model, targets.form, targets.classes, trained.names, self.encoder)
@@ -153,7 +154,7 @@ class TextClassifier:
         """Returns the accuracy. With several labels per text, a text counts only if all of them are correct."""
         fitted = self._require_fitted()
         targets = _labels.read(y, lists_may_be_matrix=fitted.form == "indicator")
-        actual = _indices_in(fitted, targets)
+        actual = fitted.indices(targets)
         predicted = fitted.predicted_indices(X)
         _labels.check_lengths(len(predicted), len(actual))
         weights = [1.0] * len(actual) if sample_weight is None else list(sample_weight)
@@ -168,10 +169,23 @@ class TextClassifier:
         """
         return list(self._require_fitted().held_out)
 
-    def evaluate(self, X: Iterable[Any], y: Any) -> list[Prediction]:
-        """Returns the predictions for labelled test texts, the most confident errors first."""
-        fitted = self._require_fitted()
-        return fitted.evaluate(X, _known_indices(fitted, y))
+    def evaluate(self, X: Iterable[Any], y: Any, *, titles: Iterable[str | None] | None = None) -> Evaluation:
+        """Returns a list of predictions for labelled test texts, the most confident errors first.
+
+        Args:
+            X: The texts. Those that the model was trained on are left out, with a warning.
+            y: Their labels. To test the topic filter of a cleaner, label whole articles "on-topic" and "off-topic".
+            titles: The titles of such articles.
+        """
+        return _evaluation.evaluate(self._require_fitted(), X, y, titles)
+
+    def compare(
+        self, other: TextClassifier, X: Iterable[Any], y: Any, *, titles: Iterable[str | None] | None = None
+    ) -> Comparison:
+        """Tests whether this classifier, A, or the other, B, is better. The test data is that of evaluate."""
+        if not isinstance(other, TextClassifier):
+            raise TypeError(f"other is a {type(other).__name__} (expected a TextClassifier, which load returns too)")
+        return _evaluation.compare(self._require_fitted(), other._require_fitted(), X, y, titles)
 
     def most_doubtful(self, X: Iterable[Any], n: int = 10) -> list[int]:
         """Returns the positions of up to n texts that are most worth labelling next, the most doubtful first.
@@ -208,29 +222,32 @@ class TextClassifier:
         precision: float | None = None,
         recall: float | None = None,
         anyway: bool = False,
-    ) -> dict[str, float]:
+        titles: Iterable[str | None] | None = None,
+    ) -> dict[str, Any]:
         """Sets the threshold of a label so that it reaches a precision or a recall with 95% confidence.
 
         Args:
             X: Texts that the model was not trained on.
-            y: Their labels.
+            y: Their labels. With labels on whole articles, as in evaluate, it sets the topic threshold instead.
             label: The label whose threshold is set, as by set_threshold.
             precision: The fraction of the texts with this prediction that must have the label.
             recall: The fraction of the texts with this label that must get it.
             anyway: Whether to set the threshold even if the texts are too few for that confidence, or were used in
                 training. Otherwise, a ProcessError says what they support.
+            titles: The titles of whole articles.
 
         Returns:
-            The "threshold", with its "precision" and "recall" on these texts.
+            The "threshold", with its "precision" and "recall" on these texts. For whole articles, "topic" has the
+            TopicCounts before tuning, whose by_threshold includes the new threshold.
         """
         fitted = self._require_fitted()
         if (precision is None) == (recall is None):
             raise ValueError(f"precision is {precision} and recall is {recall} (expected exactly one of them)")
         option, fraction = ("min_recall", recall) if precision is None else ("min_precision", precision)
-        target = {option: f"{fitted.name_of(label)}={fraction}", "anyway": anyway}
-        model, result = fitted.tuned(X, _known_indices(fitted, y), target)
+        data = _evaluation.TestData([fitted], X, y, titles)
+        model, effect = _evaluation.tune(fitted, data, {option: f"{data.name_of(label)}={fraction}", "anyway": anyway})
         self._set_thresholds(model)
-        return {key: result[key] for key in ("threshold", "precision", "recall")}
+        return effect
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Writes a .psm file for the command line, Java and load(). Only load() restores the types of the labels."""
@@ -249,10 +266,10 @@ class TextClassifier:
         if it assigns several labels per text.
 
         Args:
-            path: The model file.
+            path: The model file, or "built-in".
             encoder: The folder of the model's sentence encoder, if that has moved without the model.
         """
-        model = _training.Model.read(path)
+        model = _training.Model.built_in() if path == "built-in" else _training.Model.read(path)
         loaded = cls()
         if "encoder" in model.manifest:
             loaded.encoder = encoder or model.encoder_folder
@@ -298,13 +315,20 @@ class TextClassifier:
     def _set_thresholds(self, model: _training.Model) -> Self:
         """Takes over a copy of the model that has other thresholds."""
         self._fitted = self._require_fitted().with_model(model)
-        self.thresholds = self._fitted.thresholds(model)
+        self.thresholds = self._fitted.thresholds(model) or None
         return self
 
     def _require_fitted(self) -> Fitted:
         if self._fitted is None:
             raise not_fitted(f"this {type(self).__name__} is not fitted yet; call fit or use load")
         return self._fitted
+
+    def __sklearn_clone__(self) -> Self:
+        from sklearn.base import BaseEstimator
+
+        clone: Self = BaseEstimator.__sklearn_clone__(self)
+        clone._is_clone = True  # its fit may get encoded labels
+        return clone
 
     def __sklearn_is_fitted__(self) -> bool:
         return self._fitted is not None
@@ -344,34 +368,3 @@ def _score_request(estimator: object, sample_weight: bool | str | None) -> Any:
     request = MetadataRequest(owner=type(estimator).__name__)
     request.score.add_request(param="sample_weight", alias=sample_weight)
     return request
-
-
-def _known_indices(fitted: Fitted, y: Any) -> list[list[int]]:
-    """Returns the labels of each text as indices of the model's classes, and refuses any other label."""
-    targets = _labels.read(y, lists_may_be_matrix=fitted.form == "indicator")
-    rows = _indices_in(fitted, targets)
-    for position, row in enumerate(rows):
-        if None in row or (fitted.form == "single" and len(row) != 1):
-            labels = ", ".join(repr(targets.classes[index]) for index in targets.rows[position]) or "no label"
-            raise ValueError(f"y has {labels} at position {position} (expected one of {fitted.classes})")
-    return [sorted(index for index in row if index is not None) for row in rows]
-
-
-def _indices_in(fitted: Fitted, targets: _labels.Targets) -> list[set[int | None]]:
-    """Returns the labels of each text as indices of the model's classes, with None for an unknown label."""
-    if targets.form == "indicator":
-        if len(targets.classes) != len(fitted.classes):
-            raise ValueError(f"y has {len(targets.classes)} columns (expected {len(fitted.classes)}, one per class)")
-        if set(targets.classes) != set(fitted.classes):  # columns without the names of the classes are in their order
-            return [set(row) for row in targets.rows]
-    # A class also answers to its name in the file, which is all that a model of version 0.4 stores.
-    indices = {label: index for labels in (fitted.names, fitted.classes) for index, label in enumerate(labels)}
-    strings = {label for label in fitted.classes if isinstance(label, str)}
-    if not any(label in indices for label in targets.classes) and any(str(c) in strings for c in targets.classes):
-        raise ValueError(f"y has labels such as {targets.classes[0]!r}, but the classes of the model are strings")
-    if fitted.form == "indicator" and targets.classes and not any(label in indices for label in targets.classes):
-        raise ValueError(f"y has labels such as {targets.classes[0]!r} (expected a 0/1 matrix, as in fit)")
-    unknown = [label for label in targets.classes if label not in indices]
-    if fitted.form != "single" and (combined := _labels.combined(unknown, fitted.classes)):
-        raise ValueError(f"y has the label {combined!r} (expected a list of labels for each text)")
-    return [{indices.get(targets.classes[index]) for index in row} for row in targets.rows]

@@ -2,11 +2,12 @@
 
 Its ensembles do so, and cross_val_predict does for probabilities. The names of the labels decide whether training
 fine-tunes the built-in model, and no estimator is told them. So the texts must show which class is boilerplate.
+
+scikit-learn passes encoded labels only to a clone, so other instances need none of this.
 """
 
 import statistics
 import sys
-import traceback
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -20,22 +21,17 @@ _SAMPLE_PER_CLASS = 100
 _CLEAR_AREA = 0.8
 
 
-def are_encoded(targets: Targets) -> bool:
-    """Tests whether the labels are positions, and come from a part of scikit-learn that encodes them."""
-    if targets.form != "single" or not all(hasattr(label, "__index__") for label in targets.classes):
-        return False
-    return any(
-        frame.f_globals.get("__name__", "").startswith("sklearn.ensemble.")
-        or frame.f_code.co_name == "_fit_and_predict"
-        for frame, _ in traceback.walk_stack(sys._getframe())
-    )
+def may_be_encoded(y: Any, targets: Targets) -> bool:
+    """Tests whether labels have the form that scikit-learn gives encoded ones: a NumPy array of integers."""
+    numpy = sys.modules.get("numpy")
+    return numpy is not None and isinstance(y, numpy.ndarray) and y.dtype.kind == "i" and targets.form == "single"
 
 
 def adapt(options: Mapping[str, Any], texts: Sequence[object], targets: Targets) -> dict[str, Any]:
     """Returns the parameters of TextClassifier for encoded labels, or refuses those that name other labels."""
     if named := [label for label in options["thresholds"] or () if label not in targets.classes]:
         raise ValueError(
-            f"thresholds has the label {named[0]!r}, but scikit-learn has replaced the labels with numbers"
+            f"thresholds has the label {named[0]!r}, but scikit-learn passed the labels as numbers"
             f" (expected the position of {named[0]!r} among the sorted labels, from 0)"
         )
     return {**options, "drop_label": _drop_label(options, texts, targets)}
@@ -57,7 +53,7 @@ def _drop_label(options: Mapping[str, Any], texts: Sequence[object], targets: Ta
         return named
     if (found := _boilerplate_class(texts, targets)) is None:
         raise ValueError(
-            f"drop_label is {named!r}, but scikit-learn has replaced the labels with numbers, and the texts do not show"
+            f"drop_label is {named!r}, but scikit-learn passed the labels as numbers, and the texts do not show"
             f" which one it is (expected the position of {named!r} among the sorted labels, from 0)"
         )
     return found

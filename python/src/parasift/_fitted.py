@@ -4,7 +4,7 @@ import contextlib
 import json
 import os
 import tempfile
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Self
@@ -13,7 +13,7 @@ from . import _batches, _commands, _inputs, _java, _labels, _records
 from ._options import flags
 from ._process import Process
 from ._results import Prediction
-from ._training import LABELLED_INPUT, Model, labelled_lines
+from ._training import Model
 
 type Terms = list[tuple[str, float]]
 
@@ -83,7 +83,7 @@ class Fitted:
         inputs = self._read(X)
         name = None if label is None else self.name_of(label)
         texts = b"".join(_records.line({"text": row.pop("text"), "columns": row}) for row in inputs.records())
-        with self._file() as model:
+        with self.file() as model:
             settings = _records.line({"model": str(model), "encoder": self.encoder, "label": name})
             output = _commands.communicate(_java.model_command("TextExplainer"), settings + texts)
         classes = self._classes_by_name()
@@ -93,7 +93,7 @@ class Fitted:
         ]
 
     def strongest_words(self, count: int) -> dict[Any, Terms]:
-        with self._file() as model:
+        with self.file() as model:
             output = _commands.run(["inspect", str(model), "--json", f"--features={count}"])
         words = json.loads(output.stdout)["strongestWords"]
         return {
@@ -103,24 +103,19 @@ class Fitted:
 
     def most_doubtful(self, X: Any, count: int) -> list[int]:
         records = self._read(X).records()
-        with self._file() as model:
+        with self.file() as model:
             pool = model.with_name("texts.jsonl")
             with pool.open("wb") as file:
                 file.writelines(_records.line({"id": str(position), **row}) for position, row in enumerate(records))
-            output = _commands.run([*_PREDICT, *self._options(model), f"--most-doubtful={count}"], pool)
+            output = _commands.run([*_PREDICT, *self.options(model), f"--most-doubtful={count}"], pool)
         return [int(json.loads(line)["id"]) for line in output.stdout.encode().splitlines()]
 
-    def evaluate(self, X: Any, labels: Sequence[Iterable[int]]) -> list[Prediction]:
-        """Returns the predictions for texts, given the indices of their classes."""
-        with self._file() as model:
-            file = model.with_name("predictions.jsonl")
-            arguments = ["evaluate", *LABELLED_INPUT, *self._options(model), f"--predictions={file}"]
-            _commands.run(arguments, self._labelled(X, labels)).warn_about_skipped_texts()
-            return list(self.predictions(file.read_bytes()))
+    def predictions(self, lines: bytes, classes: Mapping[str, Any] | None = None) -> Iterator[Prediction]:
+        """Reads the output of --predictions, in which a row's id ends in its line number.
 
-    def predictions(self, lines: bytes) -> Iterator[Prediction]:
-        """Reads the output of --predictions, in which a row's id ends in its line number."""
-        classes = self._classes_by_name()
+        The classes, by name, are by default the model's.
+        """
+        classes = classes or self._classes_by_name()
         for row in map(json.loads, lines.splitlines()):
             position = int(row["id"].rpartition(":")[2]) - 1
             actual, predicted, probability = row["label"], row["parasift_label"], row["parasift_probability"]
@@ -137,20 +132,11 @@ class Fitted:
 
     def thresholded(self, label: Any, probability: float) -> Model:
         """Returns a copy of the model with the threshold of a label."""
-        with self._file() as model:
+        with self.file() as model:
             changed = model.with_name("changed.psm")
             threshold = f"--threshold={self.name_of(label)}={probability}"
-            _commands.run(["tune", *self._options(model), threshold, f"--output={changed}"])
+            _commands.run(["tune", *self.options(model), threshold, f"--output={changed}"])
             return Model.read(changed)
-
-    def tuned(self, X: Any, labels: Sequence[Iterable[int]], target: Mapping[str, object]) -> tuple[Model, Any]:
-        """Returns a copy of the model that reaches a target, given as options of tune, and that command's JSON."""
-        with self._file() as model:
-            changed, metrics = model.with_name("changed.psm"), model.with_name("metrics.json")
-            options = [*self._options(model), *flags({**target, "output": changed, "json": metrics})]
-            output = _commands.run(["tune", *LABELLED_INPUT, *options], self._labelled(X, labels), quote_stdout=True)
-            output.warn_about_skipped_texts()
-            return Model.read(changed), json.loads(metrics.read_bytes())
 
     def with_model(self, model: Model) -> Self:
         """Returns a copy with a model that has the same labels."""
@@ -171,11 +157,33 @@ class Fitted:
             raise ValueError(f"the label {label!r} had no training text")
         return name
 
-    def _labelled(self, X: Any, labels: Sequence[Iterable[int]]) -> bytes:
-        """Returns labelled data for a command, given the indices of each text's classes."""
-        records = list(self._read(X).records())
-        _labels.check_lengths(len(records), len(labels))
-        return labelled_lines(records, self.form, [[self.names[index] for index in row] for row in labels])
+    def known_indices(self, targets: _labels.Targets) -> list[list[int]]:
+        """Returns the labels of each text as indices of the model's classes, and refuses any other label."""
+        rows = self.indices(targets)
+        for position, row in enumerate(rows):
+            if None in row or (self.form == "single" and len(row) != 1):
+                labels = ", ".join(repr(targets.classes[index]) for index in targets.rows[position]) or "no label"
+                raise ValueError(f"y has {labels} at position {position} (expected one of {self.classes})")
+        return [sorted(index for index in row if index is not None) for row in rows]
+
+    def indices(self, targets: _labels.Targets) -> list[set[int | None]]:
+        """Returns the labels of each text as indices of the model's classes, with None for an unknown label."""
+        if targets.form == "indicator":
+            if len(targets.classes) != len(self.classes):
+                raise ValueError(f"y has {len(targets.classes)} columns (expected {len(self.classes)}, one per class)")
+            if set(targets.classes) != set(self.classes):  # columns without the names of the classes are in their order
+                return [set(row) for row in targets.rows]
+        # A class also answers to its name in the file, which is all that a model of version 0.4 stores.
+        indices = {label: index for labels in (self.names, self.classes) for index, label in enumerate(labels)}
+        strings = {label for label in self.classes if isinstance(label, str)}
+        if not any(label in indices for label in targets.classes) and any(str(c) in strings for c in targets.classes):
+            raise ValueError(f"y has labels such as {targets.classes[0]!r}, but the classes of the model are strings")
+        if self.form == "indicator" and targets.classes and not any(label in indices for label in targets.classes):
+            raise ValueError(f"y has labels such as {targets.classes[0]!r} (expected a 0/1 matrix, as in fit)")
+        unknown = [label for label in targets.classes if label not in indices]
+        if self.form != "single" and (combined := _labels.combined(unknown, self.classes)):
+            raise ValueError(f"y has the label {combined!r} (expected a list of labels for each text)")
+        return [{indices.get(targets.classes[index]) for index in row} for row in targets.rows]
 
     def close(self) -> None:
         self.process.close()
@@ -188,14 +196,15 @@ class Fitted:
     def _classes_by_name(self) -> Mapping[str, Any]:
         return dict(zip(self.names, self.classes, strict=True))
 
-    def _options(self, model: Path) -> list[str]:
+    def options(self, model: Path) -> list[str]:
+        """Returns the arguments that name the model's file and its encoder."""
         return flags({"model": model, "encoder": self.encoder})
 
     @contextlib.contextmanager
-    def _file(self) -> Iterator[Path]:
+    def file(self, name: str = "model.psm") -> Iterator[Path]:
         """Writes the model into a temporary folder."""
         with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-            file = Path(folder, "model.psm")
+            file = Path(folder, name)
             file.write_bytes(self.content)
             yield file
 

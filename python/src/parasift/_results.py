@@ -1,5 +1,6 @@
 """The results of cleaning and classifying."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
@@ -34,6 +35,60 @@ class Prediction(NamedTuple):
     label: Any
     predicted: Any
     probability: Any
+
+
+@dataclass(frozen=True)
+class TopicCounts:
+    """What cleaning does with articles that are labelled as a whole. One is kept if any of its text remains.
+
+    Attributes:
+        relevant: The number of articles labelled on-topic.
+        lost: How many of them are emptied.
+        others: The number of articles labelled off-topic.
+        kept: How many of them are kept.
+        threshold: The model's topic threshold; None if the filter is off.
+        by_threshold: For several topic thresholds, the pair of lost and kept.
+    """
+
+    relevant: int
+    lost: int
+    others: int
+    kept: int
+    threshold: float | None
+    by_threshold: dict[float, tuple[int, int]]
+
+
+class Evaluation(list[Prediction]):
+    """The predictions for test texts, the most confident errors first.
+
+    Attributes:
+        topic: The counts for labels on whole articles; otherwise None.
+    """
+
+    def __init__(self, predictions: Iterable[Prediction], topic: TopicCounts | None = None) -> None:
+        super().__init__(predictions)
+        self.topic = topic
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The result of a.compare(b, X, y), in which a is called A and b is called B.
+
+    Attributes:
+        conclusion: A sentence that says which is significantly better, or why that is undecided.
+        metric: Which F1 is compared, such as "macro F1" or, with several labels per text, "micro F1".
+        f1: That of A and of B.
+        interval: The 95% confidence interval of B's F1 minus A's.
+        p_value: The result of a permutation test of the difference.
+        topic: The counts of A and of B for labels on whole articles; otherwise None.
+    """
+
+    conclusion: str
+    metric: str
+    f1: tuple[float, float]
+    interval: tuple[float, float]
+    p_value: float
+    topic: tuple[TopicCounts, TopicCounts] | None = None
 
 
 @dataclass(frozen=True)

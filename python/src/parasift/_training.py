@@ -44,6 +44,12 @@ class Model:
         return Model(content, labels, multi_label, manifest, description.get("encoderFolder"), features, thresholds)
 
     @staticmethod
+    def built_in() -> Model:
+        with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
+            _commands.communicate([*_java.model_command("BuiltInModelWriter"), "model.psm"], b"", cwd=folder)
+            return Model.read(Path(folder, "model.psm"))
+
+    @staticmethod
     def of_training(file: Path, multi_label: bool, feature_columns: tuple[str, ...]) -> Model:
         """Describes a new model by the files that train wrote next to it, which saves starting Java again."""
         metrics = json.loads(file.with_suffix(".metrics.json").read_bytes())
