@@ -185,7 +185,7 @@ public final class ArticleIO {
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
         boolean hasExport =
                 TitledPredictions.isTable(format) && documents.input().hasExportAhead();
-        TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false), hasExport);
+        TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false, true), hasExport);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {

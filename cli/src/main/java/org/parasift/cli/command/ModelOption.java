@@ -126,6 +126,7 @@ public final class ModelOption {
 
     private boolean opensEncoder = true;
     private boolean namesLabelOfData;
+    private boolean isCleaner;
 
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
@@ -300,7 +301,13 @@ public final class ModelOption {
      */
     public Model readForDecisions(Console console) throws IOException {
         Model read = read(console);
+        isCleaner = ModelImpl.of(read).isCleaner();
         return cleaningRefusal.isPresent() ? read.withDropLabels(read.dropLabels()) : read;
+    }
+
+    /** Returns whether the model was meant to remove text, before {@link #readForDecisions} allowed it to. */
+    public boolean isCleaner() {
+        return isCleaner;
     }
 
     /** Says why the model may not clean, if so, once it has been read. */

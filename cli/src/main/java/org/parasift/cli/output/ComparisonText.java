@@ -28,7 +28,7 @@ public final class ComparisonText {
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         boolean isMacro = comparison.f1Name().startsWith("macro");
         table.add(row(
-                comparison.f1Name().replace("F1 of spam", names.spam() + " F1"), comparison.f1(), comparison.units()));
+                comparison.metric(), comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
                 names.story() + " recall",
                 NumberFormats.score(loss.keptBefore()),

@@ -1,4 +1,7 @@
 package org.parasift.cli.output;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.parasift.train.internal.eval.RemovalNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -44,16 +47,13 @@ public final class TuningText {
                 + (units.name().equals("site") ? " from " + NumberFormats.count(units.all(), "site") : "")
                 + (excluded ? "\nexcluded  " + Figures.trainedOn("the model", corpus, evaluation.leaked()) : "")
                 + "\ntarget    " + target(tuning.goal()) + "\n\n");
-        List<String> old = evaluation
+        Map<String, String> old = evaluation
                 .decided()
-                .map(before -> column(before.policy(), before.counts()))
-                .orElse(List.of());
-        List<String> now = column(tuning.policy(), after);
+                .map(before -> metrics(before.policy(), before.counts()))
+                .orElse(Map.of());
         List<List<String>> table = new ArrayList<>(List.of(List.of("", "before", "after")));
-        List<String> metrics = metrics();
-        for (int i = 0; i < metrics.size(); i++) {
-            table.add(List.of(metrics.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
-        }
+        metrics(tuning.policy(), after)
+                .forEach((metric, value) -> table.add(List.of(metric, old.getOrDefault(metric, "-"), value)));
         TextTable.append(text, table);
         text.append("\n" + bound(tuning, known) + "\nresult    " + result(tuning, own, known) + "\n");
         evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
@@ -72,7 +72,7 @@ public final class TuningText {
      * @param byArticle whether the target is supported by article, though not by site
      */
     public String alternatives(Optional<Tuning> best, boolean byArticle) {
-        return best.map(other -> "best      " + option(other.goal()) + " is supported: drop threshold "
+        return best.map(other -> "best      " + option(other.goal()) + " is supported: " + names.threshold() + " "
                                 + other.policy().drop() + ", " + names.kept() + " recall "
                                 + percent(other.decisions().kept()) + ", " + names.removed() + " recall "
                                 + percent(other.decisions().recall()) + ", precision "
@@ -83,16 +83,6 @@ public final class TuningText {
                         : "");
     }
 
-    /** Rewords a report for a model that has a label {@code spam}, but is not for cleaning. */
-    public static String ofClassifier(String report) {
-        return report.replaceAll("(?m)^(review threshold|rows to review) .*\n", "")
-                .replace("drop threshold  ", "threshold       ")
-                .replace("drop threshold", "threshold")
-                .replace("rows dropped  ", "predicted spam")
-                .replace(" with dropped rows", "")
-                .replace("on-topic recall", "non-spam recall")
-                .replace("on-topic row", "non-spam row");
-    }
 
     /** Formats a target as it is written on the command line. */
     public static String option(Tuning.Goal goal) {
@@ -104,8 +94,8 @@ public final class TuningText {
 
     private String target(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {
-            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row dropped, "
-                    + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row kept";
+            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row " + names.dropped() + ", "
+                    + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row " + names.notDropped();
         }
         return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision")
                 + " of at least " + percent(share(goal));
@@ -115,28 +105,24 @@ public final class TuningText {
         return goal instanceof Tuning.MinKept kept ? kept.share() : ((Tuning.MinPrecision) goal).share();
     }
 
-    private List<String> metrics() {
-        return List.of(
-                "drop threshold",
-                "review threshold",
-                names.kept() + " recall",
-                names.removed() + " recall",
-                names.removed() + " precision",
-                names.removed() + " F1",
-                "rows dropped",
-                "rows to review");
-    }
 
-    private static List<String> column(DecisionPolicy policy, Decisions counts) {
-        return List.of(
-                Double.toString(policy.drop()),
-                policy.review() < policy.drop() ? Double.toString(policy.review()) : "none",
-                percent(counts.kept()),
-                percent(counts.recall()),
-                counts.dropped() == 0 ? "-" : percent(counts.precision()),
-                NumberFormats.score(counts.f1()),
-                Long.toString(counts.dropped()),
-                Long.toString(counts.reviewed()));
+    /** Returns the formatted metrics by name, in the order of the table. Only a cleaner marks rows for review. */
+    private Map<String, String> metrics(DecisionPolicy policy, Decisions counts) {
+        Map<String, String> metrics = new LinkedHashMap<>();
+        metrics.put(names.threshold(), Double.toString(policy.drop()));
+        if (names.isCleaner()) {
+            metrics.put(
+                    "review threshold", policy.review() < policy.drop() ? Double.toString(policy.review()) : "none");
+        }
+        metrics.put(names.kept() + " recall", percent(counts.kept()));
+        metrics.put(names.removed() + " recall", percent(counts.recall()));
+        metrics.put(names.removed() + " precision", counts.dropped() == 0 ? "-" : percent(counts.precision()));
+        metrics.put(names.removed() + " F1", NumberFormats.score(counts.f1()));
+        metrics.put("rows " + names.dropped(), Long.toString(counts.dropped()));
+        if (names.isCleaner()) {
+            metrics.put("rows to review", Long.toString(counts.reviewed()));
+        }
+        return metrics;
     }
 
     private static String warning(String metric, double before, double after) {
@@ -157,9 +143,9 @@ public final class TuningText {
         }
         double target = share(tuning.goal());
         return tuning.supported() && !known
-                ? "bound     " + names.inMetric(tuning.boundedMetric()) + " is at least " + percent(target)
+                ? "bound     " + tuning.boundedMetric(names) + " is at least " + percent(target)
                         + " with 95% confidence" + "\nestimate  the figures in the table, which count all rows together"
-                : "estimate  all figures; the approximate lower bound on the " + names.inMetric(tuning.boundedMetric())
+                : "estimate  all figures; the approximate lower bound on the " + tuning.boundedMetric(names)
                         + " is " + percent(tuning.bound());
     }
 

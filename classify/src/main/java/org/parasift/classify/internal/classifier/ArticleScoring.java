@@ -1,4 +1,5 @@
 package org.parasift.classify.internal.classifier;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -235,6 +236,13 @@ public final class ArticleScoring {
                 .toList());
     }
 
+    /** Returns the word for what the model removes: "boilerplate" if it has the standard labels, or else its own. */
+    public String removedText() {
+        return model.labels().contains(LabelNames.STANDARD.story())
+                ? RemovalReasons.BOILERPLATE
+                : String.join(" or ", model.dropLabels());
+    }
+
     private String reasonInScores(Analyzer analyzer, Dropped dropped) {
         int line = dropped.verdict.paragraph().index();
         int bodyLine = export.map(text -> text.bodyLine(line)).orElse(line);
@@ -247,6 +255,7 @@ public final class ArticleScoring {
                 dropped.verdict,
                 unit.prediction,
                 dropLabels,
+                removedText(),
                 () -> analyzer.isAdvertisement(article().text(dropped.verdict.paragraph())));
     }
 

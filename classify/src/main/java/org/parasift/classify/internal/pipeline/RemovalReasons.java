@@ -24,8 +24,10 @@ public final class RemovalReasons {
     private static final String OUTSIDE = "outside the main text of the page";
     private static final String NOTICE = "navigation, credit or notice";
     private static final String ADVERTISEMENT = "advertisement";
-    private static final String TAUGHT = "resembles text labelled as spam";
-    private static final String WORDING = "wording typical of boilerplate";
+    private static final String WORDING = "wording typical of ";
+
+    /** What a model with the standard labels removes. */
+    public static final String BOILERPLATE = "boilerplate";
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
@@ -46,18 +48,19 @@ public final class RemovalReasons {
     /**
      * Returns the reason that the scores of a dropped unit give.
      *
+     * @param removed the word for what the model removes, such as {@link #BOILERPLATE}
      * @param isAdvertisement tests the unit's words, because the network has no output for advertisements
      */
     public static String of(
-            Verdict verdict, UnitPrediction prediction, List<String> dropLabels, BooleanSupplier isAdvertisement) {
+            Verdict verdict, UnitPrediction prediction, List<String> dropLabels, String removed, BooleanSupplier isAdvertisement) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }
         if (prediction.scores().scorer() instanceof UnrelatedScorer scorer) {
-            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(scorer);
+            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(scorer, removed);
         }
         if (prediction.scores().scorer() instanceof SingleTextScorer) {
-            return TAUGHT;
+            return taught(removed);
         }
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
@@ -69,14 +72,14 @@ public final class RemovalReasons {
         }
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL
                 && !RuleScorer.isEnding(prediction.scores().scorer())) {
-            return ofLine(prediction.explain(verdict).reasons());
+            return ofLine(prediction.explain(verdict).reasons(), removed);
         }
-        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabels);
+        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabels, removed);
     }
 
-    private static String ofUnrelated(UnrelatedScorer scorer) {
+    private static String ofUnrelated(UnrelatedScorer scorer, String removed) {
         if (scorer.isTaught()) {
-            return TAUGHT;
+            return taught(removed);
         }
         if (scorer.isPitch() && scorer.content() != Content.ADVERTISEMENT) {
             return "sales pitch, appeal or prompt";
@@ -86,6 +89,10 @@ public final class RemovalReasons {
             case ADVERTISEMENT -> ADVERTISEMENT;
             case NOTICE -> NOTICE;
         };
+    }
+
+    private static String taught(String removed) {
+        return "resembles text labelled as " + (removed.equals(BOILERPLATE) ? "spam" : removed);
     }
 
     private static String ofKind(Output kind, BooleanSupplier isAdvertisement) {
@@ -102,9 +109,9 @@ public final class RemovalReasons {
         };
     }
 
-    private static String ofParagraph(Explanation explanation, List<String> dropLabels) {
+    private static String ofParagraph(Explanation explanation, List<String> dropLabels, String removed) {
         double sign = dropLabels.contains(explanation.label()) ? 1 : -1;
-        String general = "no evidence that it belongs to the story";
+        String general = removed.equals(BOILERPLATE) ? "no evidence that it belongs to the story" : "no evidence against " + removed;
         String specific = "";
         double strongest = 0;
         double strongestSpecific = NOTABLE;
@@ -112,7 +119,7 @@ public final class RemovalReasons {
             double support = sign * reason.contribution();
             if (support > strongest && !UNINFORMATIVE.contains(reason.feature())) {
                 strongest = support;
-                general = general(reason.feature());
+                general = general(reason.feature(), removed);
             }
             if (support > strongestSpecific
                     && reason.value() > 0
@@ -125,12 +132,12 @@ public final class RemovalReasons {
     }
 
     /** Describes why the model for other languages dropped a line. */
-    private static String ofLine(List<Reason> reasons) {
+    private static String ofLine(List<Reason> reasons, String removed) {
         double wording = reasons.stream()
                 .filter(reason -> reason.feature().startsWith("wording:"))
                 .mapToDouble(Reason::contribution)
                 .sum();
-        return ofBlock(reasons).orElse(wording > NOTABLE ? WORDING : OUTSIDE);
+        return ofBlock(reasons).orElse(wording > NOTABLE ? WORDING + removed : OUTSIDE);
     }
 
     /** Describes why the markup model dropped a block, by the group of features that contributes most. */
@@ -201,19 +208,19 @@ public final class RemovalReasons {
         };
     }
 
-    private static String general(String feature) {
+    private static String general(String feature, String removed) {
         if (feature.startsWith("text:headline")) {
             return "reads like a teaser headline";
         }
         return switch (feature.substring(0, feature.indexOf(':') + 1)) {
             case "language:" -> "English line in an article in another language";
-            case "word:", "chars:", "text:", "cues:" -> WORDING;
-            case "shape:" -> "length or formatting typical of boilerplate";
-            case "position:" -> "position typical of boilerplate";
-            case "neighbours:", "runs:", "context:" -> "context typical of boilerplate";
+            case "word:", "chars:", "text:", "cues:" -> WORDING + removed;
+            case "shape:" -> "length or formatting typical of " + removed;
+            case "position:" -> "position typical of " + removed;
+            case "neighbours:", "runs:", "context:" -> "context typical of " + removed;
             case "cohesion:", "meaning:", "passage:" -> "fits poorly with the rest of the article";
-            case "repetition:", "memory:" -> "repetition typical of boilerplate";
-            default -> "resembles boilerplate";
+            case "repetition:", "memory:" -> "repetition typical of " + removed;
+            default -> "resembles " + removed;
         };
     }
 }

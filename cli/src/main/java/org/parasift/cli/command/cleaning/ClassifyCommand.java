@@ -110,7 +110,7 @@ public final class ClassifyCommand extends ArticleCommand {
     private void classify(@Nullable OutputFiles files, boolean hasExport) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
         boolean coloured = files == null && console.isColoured();
-        TitledPredictions records = new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured), hasExport);
+        TitledPredictions records = new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured, model.isCleaner()), hasExport);
         if (files == null || files.records() == 0) {
             out.write(records.header(unit()));
         }

@@ -201,7 +201,7 @@ public final class CompareCommand extends BaseCommand {
                 .map(names::standard)
                 .toList();
         List<String> scored = pair.isPresent() ? RemovalPredictions.LABELS : labels;
-        PairedComparison comparison = PairedComparison.of(scored, ofA, ofB, unit.of(corpus), seed);
+        PairedComparison comparison = PairedComparison.of(scored, ofA, ofB, unit.of(corpus), seed).withSpamNamed(names.spam());
         Optional<StoryLoss> story =
                 scored.equals(RemovalPredictions.LABELS) ? Optional.of(StoryLoss.of(ofA, ofB)) : Optional.empty();
         ObjectNode figures = comparison.toJson();
@@ -213,7 +213,7 @@ public final class CompareCommand extends BaseCommand {
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(
                 console,
-                text(corpus, comparison, story, names, leftOut) + names.inReport(sentence) + "\n",
+                text(corpus, comparison, story, names, leftOut) + sentence + "\n",
                 () -> figures);
     }
 

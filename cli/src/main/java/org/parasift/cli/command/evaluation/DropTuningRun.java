@@ -1,4 +1,5 @@
 package org.parasift.cli.command.evaluation;
+import org.parasift.train.internal.eval.RemovalNames;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
-import org.parasift.cli.output.RemovalNames;
+
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
@@ -90,7 +91,7 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
         String text =
                 wording.of(corpus, evaluation, tuning, own.isPresent(), known) + wording.alternatives(best, byArticle);
         return new TuningReport(
-                ModelImpl.of(old).isCleaner() ? text : TuningText.ofClassifier(text),
+                text,
                 () -> figures(corpus, old, tuning, evaluation, best),
                 Optional.of(writer.apply(tuned)),
                 promised || own.isPresent()
@@ -120,10 +121,8 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
 
     private static ObjectNode figures(
             Corpus corpus, Model old, Tuning tuning, Evaluation evaluation, Optional<Tuning> best) {
-        ObjectNode figures = tuning.toJson();
-        if (!ModelImpl.of(old).isCleaner()) {
-            figures.put("boundedMetric", TuningText.ofClassifier(tuning.boundedMetric()));
-        }
+        RemovalNames names = RemovalNames.of(old);
+        ObjectNode figures = tuning.toJson(names);
         TrainedOn.files(old, corpus).forEach(figures.putArray("trainedOn")::add);
         ScoresJson.addLeaked(figures, evaluation.leaked());
         evaluation
@@ -135,16 +134,17 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
                         .put("recall", before.counts().recall())
                         .put("precision", before.counts().precision()));
         best.ifPresent(other ->
-                figures.set("bestSupported", other.toJson().put("option", TuningText.option(other.goal()))));
+                figures.set("bestSupported", other.toJson(names).put("option", TuningText.option(other.goal()))));
         return figures;
     }
 
     private static Map<String, String> manifest(Model old, Corpus corpus, Tuning tuning, boolean promised) {
+        RemovalNames names = RemovalNames.of(old);
         TreeMap<String, String> manifest = new TreeMap<>(old.manifest());
         manifest.keySet().removeIf(key -> key.startsWith("policy."));
-        manifest.put("policy.goal", tuning.goal().text());
+        manifest.put("policy.goal", tuning.goal().text(names));
         manifest.put("policy.bound95", String.format(Locale.ROOT, "%.6f", tuning.bound()));
-        manifest.put("policy.boundedMetric", tuning.boundedMetric());
+        manifest.put("policy.boundedMetric", tuning.boundedMetric(names));
         manifest.put("policy.supported", promised ? "yes" : "no");
         manifest.put(
                 "policy.rows",

@@ -124,7 +124,7 @@ public final class AdaptCommand extends BaseCommand {
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles.size(), labelled, adapted));
         List<String> known = TrainedOn.leaked(ParagraphClassifier.of(old), labelled);
-        Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed);
+        Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed, names);
         effect.ifPresentOrElse(
                 found -> text.append("\nheld out  by article, before and after")
                         .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
@@ -147,7 +147,7 @@ public final class AdaptCommand extends BaseCommand {
         } else {
             text.append(write(names.named(adapted.model()), to));
         }
-        console.describe(names.inReport(text.toString()), toOut);
+        console.describe(text.toString(), toOut);
     }
 
     /** Labels on whole articles leave the paragraph model as it is, so only the filter is cross-validated. */

@@ -27,9 +27,10 @@ import org.parasift.text.Article;
  * Explains an article on one screen, with two lines for the topic and for each paragraph. Of a long article, it shows
  * the paragraphs that lose text first.
  *
+ * @param isCleaner whether the model is meant to remove text; otherwise it has no decisions to show
  * @param width the maximum length of a line
  */
-public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wholeLines, int width) {
+public record ArticleSummary(ParagraphClassifier classifier, boolean isCleaner, WholeLinesOption wholeLines, int width) {
     private static final int PARAGRAPHS = 8;
     private static final String BIAS = "bias";
     private static final String INDENT = "     ";
@@ -46,7 +47,6 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
             String name = scoring.model().topicModel().orElseThrow().name();
             text.append(detail(ContributionList.inLine(scoring.topicReasons(), name, room())));
         }
-        boolean isCleaner = scoring.model().isCleaner();
         Map<Integer, List<RemovedSpan>> removed = cleaned.removed().stream()
                 .filter(_ -> isCleaner)
                 .collect(

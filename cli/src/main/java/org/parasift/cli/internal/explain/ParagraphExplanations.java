@@ -46,6 +46,7 @@ public final class ParagraphExplanations {
 
     private final Context context = new Context();
     private final ParagraphClassifier classifier;
+    private final boolean isCleaner;
     private final WholeLinesOption wholeLines;
     private final @Nullable Integer paragraph;
     private final ContributionList contributions;
@@ -54,11 +55,13 @@ public final class ParagraphExplanations {
     /** Selects the paragraph with the given index, or all paragraphs if that is null. The topic has a list of its own. */
     public ParagraphExplanations(
             ParagraphClassifier classifier,
+            boolean isCleaner,
             WholeLinesOption wholeLines,
             @Nullable Integer paragraph,
             ContributionList contributions,
             ContributionList topicWords) {
         this.classifier = classifier;
+        this.isCleaner = isCleaner;
         this.wholeLines = wholeLines;
         this.paragraph = paragraph;
         this.contributions = contributions;
@@ -123,7 +126,7 @@ public final class ParagraphExplanations {
     /** A template is described separately, in more detail. */
     private String describeDecision(CleaningResult result, int index) {
         Verdict verdict = result.verdicts().get(index);
-        if (!ModelImpl.of(classifier.model()).isCleaner()) {
+        if (!isCleaner) {
             return describe(verdict) + thresholds(verdict) + "\n";
         }
         return describe(verdict, classifier.model())

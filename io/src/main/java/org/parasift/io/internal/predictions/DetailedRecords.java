@@ -1,4 +1,5 @@
 package org.parasift.io.internal.predictions;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,11 +38,12 @@ public record DetailedRecords(String dropLabel) {
     /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
     public String predictions(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         Map<Paragraph, String> removalReasons = PredictionUnit.removalReasons(result);
+        boolean canRemove = CleaningResult.of(result).canRemove();
         List<JsonWriter> rows = new ArrayList<>();
         for (Row row : unit.rows(document, result)) {
             Verdict verdict = row.verdict();
             String reason = reason(row, removalReasons.getOrDefault(verdict.paragraph(), ""), result);
-            rows.add(PredictionRecords.object(row, unit, reason)
+            rows.add(PredictionRecords.object(row, unit, reason, canRemove)
                     .putJson("probabilities", object(verdict.probabilities())));
         }
         return JsonRecords.done(
@@ -90,18 +92,19 @@ public record DetailedRecords(String dropLabel) {
         boolean isKeptWhole = result.outcome() == Outcome.KEPT_WHOLE
                 && verdict.decision() == Decision.DROP
                 && verdict.paragraph().length() > 0;
-        return row.reason().isEmpty() || isKeptWhole ? reasonToKeep(verdict) : row.reason();
+        return row.reason().isEmpty() || isKeptWhole ? reasonToKeep(verdict, result) : row.reason();
     }
 
-    private String reasonToKeep(Verdict verdict) {
+    private String reasonToKeep(Verdict verdict, CleanedArticle result) {
         if (!verdict.probabilities().labels().contains(dropLabel)) {
             boolean isMostProbable =
                     Arrays.stream(verdict.probabilities().toArray()).allMatch(other -> other <= verdict.probability());
             return isMostProbable ? "most probable label" : "label with a lower threshold";
         }
+        String removed = CleaningResult.of(result).scoring().removedText();
         return switch (verdict.decision()) {
-            case KEEP -> "unlikely to be boilerplate";
-            case REVIEW -> "may be boilerplate";
+            case KEEP -> "unlikely to be " + removed;
+            case REVIEW -> "may be " + removed;
             case DROP -> "too little of the article would remain";
         };
     }

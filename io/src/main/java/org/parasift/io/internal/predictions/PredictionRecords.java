@@ -22,8 +22,9 @@ import org.parasift.io.internal.write.JsonRecords;
  * @param format the output format
  * @param reasons whether the column of reasons precedes that of titles, as it does with phrase rules
  * @param coloured whether text output uses terminal colours
+ * @param isCleaner false for a classifier that merely has a label {@code spam}; text output then omits the decisions
  */
-public record PredictionRecords(PredictionFormat format, boolean reasons, boolean coloured) {
+public record PredictionRecords(PredictionFormat format, boolean reasons, boolean coloured, boolean isCleaner) {
     /** Replaces the label or decision of a record that cannot be read. */
     public static final String ERROR = PredictionTable.ERROR;
 
@@ -65,8 +66,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String json(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
+        boolean canRemove = CleaningResult.of(result).canRemove();
         List<JsonWriter> rows = unit.rows(document, result).stream()
-                .map(row -> object(row, unit, row.reason()))
+                .map(row -> object(row, unit, row.reason(), canRemove))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);
         return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
@@ -82,7 +84,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     /** Formats a prediction as JSON, omitting an empty reason. */
-    static JsonWriter object(Row row, PredictionUnit unit, String reason) {
+    static JsonWriter object(Row row, PredictionUnit unit, String reason, boolean canRemove) {
         Verdict verdict = row.verdict();
         JsonWriter object = new JsonWriter().put("index", verdict.paragraph().index());
         if (unit == PredictionUnit.SEGMENT) {
@@ -91,14 +93,15 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         object.put("start", verdict.paragraph().start())
                 .put("end", verdict.paragraph().end())
                 .put("label", verdict.label())
-                .putJson("probability", NumberFormats.probability(verdict.probability()))
-                .put("decision", verdict.decision().toString());
+                .putJson("probability", NumberFormats.probability(verdict.probability()));
+        row.decision(canRemove)
+                .ifPresentOrElse(decision -> object.put("decision", decision), () -> object.putJson("decision", "null"));
         return (reason.isEmpty() ? object : object.put("reason", reason)).put("text", row.text());
     }
 
     /** A model that removes nothing has no decisions to show, unless phrase rules make some. */
     private boolean hasDecisions(CleanedArticle result) {
-        return reasons || CleaningResult.of(result).scoring().model().isCleaner();
+        return reasons || (isCleaner && CleaningResult.of(result).canRemove());
     }
 
     private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit, boolean hasDecisions) {

@@ -95,6 +95,11 @@ public final class SiteAdapter {
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<AdaptationEffect> effect(Model adapted, Corpus labelled, long seed) {
+        return effect(adapted, labelled, seed, CleaningLabels.STANDARD);
+    }
+
+    /** Does the same for a user who has other names for the two labels, and words the result with those. */
+    public Optional<AdaptationEffect> effect(Model adapted, Corpus labelled, long seed, CleaningLabels names) {
         Set<String> known = Set.copyOf(TrainedOn.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);
         if (split.groups() < MIN_HELD_OUT) {
@@ -121,15 +126,15 @@ public final class SiteAdapter {
             alike.addAll(fold.alike());
             fresh.addAll(fold.after());
         }
-        AdaptationEffect effect = compare(old, fresh, labelled, seed);
-        return Optional.of(alike.equals(old) ? effect : effect.withObjectionOf(compare(alike, fresh, labelled, seed)));
+        AdaptationEffect effect = compare(old, fresh, labelled, seed, names);
+        return Optional.of(alike.equals(old) ? effect : effect.withObjectionOf(compare(alike, fresh, labelled, seed, names)));
     }
 
     /** The predictions of the original model, of that with the fold's topic correction, and of the fold's model. */
     private record FoldResult(List<Prediction> before, List<Prediction> alike, List<Prediction> after) {}
 
-    private AdaptationEffect compare(List<Prediction> old, List<Prediction> fresh, Corpus labelled, long seed) {
-        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed);
+    private AdaptationEffect compare(List<Prediction> old, List<Prediction> fresh, Corpus labelled, long seed, CleaningLabels names) {
+        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed).withSpamNamed(names.spam());
         return AdaptationEffect.of(fresh, comparison, StoryLoss.of(old, fresh));
     }
 

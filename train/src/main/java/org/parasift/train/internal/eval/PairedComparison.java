@@ -51,6 +51,7 @@ public record PairedComparison(
         double mcNemar,
         Units units,
         double chance) {
+    private static final String F1_OF = "F1 of ";
     private static final int ROUNDS = 2000;
     private static final double SIGNIFICANT = 0.05;
 
@@ -109,7 +110,7 @@ public record PairedComparison(
         return new PairedComparison(
                 a.size(),
                 Example.byArticle(Predictions.examples(a)).size(),
-                rows.spam < 0 ? "macro F1" : "F1 of " + Baselines.SPAM,
+                rows.spam < 0 ? "macro F1" : F1_OF + Baselines.SPAM,
                 difference(f1(rows, first.counts), f1(rows, second.counts), ranges.get(0)),
                 difference(first.averagePrecision.value(), second.averagePrecision.value(), ranges.get(1)),
                 onlyA,
@@ -175,6 +176,12 @@ public record PairedComparison(
         });
     }
 
+    /** Gives the user's name to the label that was compared as {@code spam}, if there is one. */
+    public PairedComparison withSpamNamed(String label) {
+        String name = f1Name.startsWith(F1_OF) ? F1_OF + label : f1Name;
+        return new PairedComparison(rows, articles, name, f1, averagePrecision, onlyA, onlyB, mcNemar, units, chance);
+    }
+
     /** Returns whether one model is significantly better. */
     public boolean isClear() {
         return units.enough() && f1.clear() && chance < SIGNIFICANT;
@@ -204,9 +211,9 @@ public record PairedComparison(
                         : ".");
     }
 
-    /** Uses the manual's name, because predictions of spam are compared by what cleaning removes. */
-    private String metric() {
-        return f1Name.equals("F1 of " + Baselines.SPAM) ? "spam F1" : f1Name;
+    /** Returns the name of the F1 as the manual has it, such as {@code spam F1}. */
+    public String metric() {
+        return f1Name.startsWith(F1_OF) ? f1Name.substring(F1_OF.length()) + " F1" : f1Name;
     }
 
     private String count(int number) {

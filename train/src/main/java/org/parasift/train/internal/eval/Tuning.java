@@ -69,7 +69,7 @@ public record Tuning(
     /** A target for the thresholds. */
     public sealed interface Goal {
         /** Returns the description stored in JSON output and model manifests. */
-        String text();
+        String text(RemovalNames names);
     }
 
     /** Requires an on-topic recall of at least {@code share}, between 0 and 1. */
@@ -79,8 +79,8 @@ public record Tuning(
         }
 
         @Override
-        public String text() {
-            return "at least " + percent(share) + " of the rows that are not spam stay";
+        public String text(RemovalNames names) {
+            return "at least " + percent(share) + " of the rows that are not " + names.removed() + " stay";
         }
     }
 
@@ -91,8 +91,8 @@ public record Tuning(
         }
 
         @Override
-        public String text() {
-            return "at least " + percent(share) + " of the dropped rows are spam";
+        public String text(RemovalNames names) {
+            return "at least " + percent(share) + " of the dropped rows are " + names.removed();
         }
     }
 
@@ -105,9 +105,9 @@ public record Tuning(
         }
 
         @Override
-        public String text() {
+        public String text(RemovalNames names) {
             return String.format(
-                    Locale.ROOT, "least cost, %s for a lost row and %s for spam that stays", plain(fp), plain(fn));
+                    Locale.ROOT, "least cost, %s for a lost row and %s for %s that stays", plain(fp), plain(fn), names.removed());
         }
 
         private static String plain(double cost) {
@@ -235,10 +235,14 @@ public record Tuning(
     }
 
     /** Names the quantity that {@link #bound} covers, such as "mean on-topic recall per article". */
-    public String boundedMetric() {
-        return goal instanceof MinPrecision
-                ? "mean spam precision per " + units.name + " with dropped rows"
-                : (goal instanceof MinKept ? "mean on-topic recall per " : "mean cost of a row per ") + units.name;
+    public String boundedMetric(RemovalNames names) {
+        return switch (goal) {
+            case MinPrecision _ ->
+                "mean " + names.removed() + " precision per " + units.name
+                        + (names.isCleaner() ? " with dropped rows" : "");
+            case MinKept _ -> "mean " + names.kept() + " recall per " + units.name;
+            case LeastCost _ -> "mean cost of a row per " + units.name;
+        };
     }
 
     /** Returns how many independent rows without an error would support the target; empty for a cost target. */
@@ -253,12 +257,12 @@ public record Tuning(
     }
 
     /** Returns the result as JSON with a stable key order. */
-    public ObjectNode toJson() {
+    public ObjectNode toJson(RemovalNames names) {
         ObjectNode json = new ObjectMapper().createObjectNode();
-        json.put("goal", goal.text());
+        json.put("goal", goal.text(names));
         json.put("review", policy.review()).put("drop", policy.drop());
         json.put("supported", supported).put("value", value).put("bound95", bound);
-        json.put("boundedMetric", boundedMetric());
+        json.put("boundedMetric", boundedMetric(names));
         rowsNeeded().ifPresent(needed -> json.put("rowsNeeded", needed));
         ScoresJson.add(json, decisions);
         json.put("articles", articles).put("unit", units.name).put("units", units.all);

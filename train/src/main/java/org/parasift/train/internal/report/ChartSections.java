@@ -68,13 +68,14 @@ record ChartSections(ReportData report) {
         return List.of(name, count, right, found);
     }
 
-    static View learning(LearningCurve curve, List<Double> storyKept) {
+    static View learning(LearningCurve curve, String keptLabel, List<Double> storyKept) {
         return View.of("chart", curve.points().size() < 2 ? "" : Charts.learning(curve))
                 .and(
                         "storyKept",
                         String.join(
                                 ", ",
                                 storyKept.stream().map(NumberFormats::percent).toList()))
+                .and("keptLabel", keptLabel)
                 .and("measure", curve.measure())
                 .and("folds", NumberFormats.count(curve.folds(), "fold"))
                 .and("conclusion", curve.conclusion());

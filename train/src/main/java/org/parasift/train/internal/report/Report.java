@@ -1,4 +1,5 @@
 package org.parasift.train.internal.report;
+import org.parasift.train.internal.eval.RemovalNames;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +124,7 @@ public record Report(
                 .and("curves", charts.curves())
                 .and("kinds", charts.kinds())
                 .and("sites", charts.sites())
-                .and("learning", learning.map(curve -> ChartSections.learning(curve, findings.storyKeptBySize())))
+                .and("learning", learning.map(curve -> ChartSections.learning(curve, RemovalNames.of(model()).kept(), findings.storyKeptBySize())))
                 .and("features", new FeatureSection(this).view())
                 .and("duplicates", new DuplicateSection(this).view())
                 .and("errors", new ArticleSection(this).errors())

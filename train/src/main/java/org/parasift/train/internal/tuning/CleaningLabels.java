@@ -72,10 +72,6 @@ public record CleaningLabels(LabelNames names) {
         return names.reordered(List.of(story(), spam()));
     }
 
-    /** Puts these labels into the names of the metrics, in a report about a model that has them. */
-    public String inReport(String text) {
-        return text.replace("on-topic recall", story() + " recall").replace("spam F1", spam() + " F1");
-    }
 
     /** Returns a news model as it applies to data with these labels: it has the topic filter only if they allow it. */
     public Model fitting(Model model) {
