@@ -61,9 +61,6 @@ final class LabelledRows {
         }
     }
 
-    /** Missing-value markers of R, pandas, spreadsheets and databases. */
-    private static final Set<String> MISSING = Set.of("NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
-
     /** The labels that teach cleaning, for which it matters whether a paragraph has its context. */
     private static final List<String> CLEANING = List.of("on-topic", "geopolitics", "spam");
 
@@ -72,6 +69,8 @@ final class LabelledRows {
     private final CsvColumns columns;
     private final Kind kind;
     private final FeatureCells features;
+    private final SkippedRows skipped;
+    private final LabelColumn labelColumn;
     final Notices notices = new Notices();
 
     /** The rows, by article and paragraph. */
@@ -81,9 +80,6 @@ final class LabelledRows {
     boolean inArticles;
 
     long replaced;
-
-    /** Whether {@code NA} is a label, because the others are {@link Regions}. */
-    private boolean naIsRegion;
 
     /** Whether the file has predictions of Parasift, which has then already read its rows as separate texts. */
     private boolean hasPredictions;
@@ -113,6 +109,8 @@ final class LabelledRows {
         this.columns = options.columns();
         this.kind = kind;
         this.features = new FeatureCells(columns.features());
+        this.skipped = new SkippedRows(file, options, notices);
+        this.labelColumn = new LabelColumn(file, options, kind == Kind.MULTI_LABEL, notices);
     }
 
     /** Reads a whole file. */
@@ -182,7 +180,7 @@ final class LabelledRows {
                 throw new MalformedDataException(record.line(), record.wrong());
             }
             if (!record.wrong().isEmpty() && !inArticles) {
-                fail(new MalformedDataException(record.line(), record.wrong()));
+                skipped.fail(new MalformedDataException(record.line(), record.wrong()));
                 continue;
             }
             String cell = record.text(Field.LABEL).strip();
@@ -192,7 +190,7 @@ final class LabelledRows {
                     && record.text(Field.PARAGRAPH).isBlank()
                     && record.text(Field.LABEL).isBlank();
             if (nowhere) {
-                leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
+                skipped.leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
             } else if (inArticles) {
                 articles.add(record);
                 if (record.row().filter(LabelledRows::isAccepted).isPresent()) {
@@ -211,9 +209,9 @@ final class LabelledRows {
             }
         }
         List<String> labels = cells.stream()
-                .filter(cell -> !cell.isEmpty() && !MISSING.contains(cell))
+                .filter(cell -> !cell.isEmpty() && !LabelColumn.MISSING.contains(cell))
                 .toList();
-        naIsRegion = cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels);
+        labelColumn.readNaAsRegion(cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels));
         waiting.forEach(Runnable::run);
         Optional<Ambiguity> ambiguity = reader.ambiguity();
         if (features.isEmpty() && lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
@@ -369,28 +367,21 @@ final class LabelledRows {
         try {
             return article.get();
         } catch (MalformedDataException e) {
-            fail(e);
+            skipped.fail(e);
             return List.of();
         }
     }
 
     /** Fails on an unreadable record, unless the options are lenient. */
-    private void fail(MalformedDataException wrong) {
-        if (!options.lenient() || options.strict()) {
-            throw wrong;
-        }
-        notices.skip("a record that cannot be read", ": " + wrong.getMessage(), file + ":" + wrong.line());
-    }
-
     /** Adds a row, and returns false if it is skipped. */
     private boolean add(DataRecord record, String article, int paragraph, Example.Metadata metadata) {
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));
         Sure sure = sure(record);
         boolean elsewhere = kind == Kind.LABELS_ONLY && record.value(Field.TEXT).isEmpty();
         if (text.isEmpty() && !elsewhere) {
-            return leaveOut(record, "a blank text", "text in column " + quote(columns.text()), "");
+            return skipped.leaveOut(record, "a blank text", "text in column " + quote(columns.text()), "");
         }
-        String label = label(record, sure != Sure.NO);
+        String label = labelColumn.label(record, sure != Sure.NO);
         if (label.isEmpty() && sure != Sure.NO) {
             if (!inArticles) {
                 return false;
@@ -410,82 +401,6 @@ final class LabelledRows {
                 record.text(Field.SITE),
                 metadata.ofRow(record.text(Field.ID), written.equals(text) ? "" : written, features.of(record))));
         return true;
-    }
-
-    /** Returns a row's label, or an empty string if it has none, which is reported if one is {@code needed}. */
-    private String label(DataRecord record, boolean needed) {
-        String cell = ParagraphSplitter.trim(record.text(Field.LABEL));
-        Optional<LabelScores> scores;
-        String label;
-        try {
-            scores = LabelScores.parse(cell, record.line());
-            label = scores.map(own -> labelOf(own, cell, record.line())).orElseGet(() -> labelCell(record, cell));
-        } catch (MalformedDataException e) {
-            if (needed) {
-                fail(e);
-            }
-            return "";
-        }
-        boolean missing = scores.isEmpty() && isMissing(label);
-        if (needed && (missing || label.isEmpty())) {
-            String expected = "a label in column " + quote(columns.label());
-            if (scores.filter(own -> !own.isUnknown()).isPresent()) {
-                String what = "a dictionary of scores in which no label applies";
-                leaveOut(
-                        record,
-                        options.strict() ? what + ", " + quote(cell) : what,
-                        expected,
-                        "--multi-label reads texts without labels");
-            } else {
-                leaveOut(
-                        record,
-                        "no label",
-                        expected,
-                        missing ? "--na-is-label treats values such as NA as labels" : "");
-            }
-        }
-        return missing ? "" : label;
-    }
-
-    private boolean isMissing(String label) {
-        return MISSING.contains(label) && !options.naIsLabel() && !(naIsRegion && label.equals(Regions.NA));
-    }
-
-    /** Returns the label that applies, or an empty string. For multi-label data, returns all as a JSON list. */
-    private String labelOf(LabelScores scores, String cell, long line) {
-        boolean several = kind == Kind.MULTI_LABEL;
-        List<String> labels = several ? scores.positive() : scores.exclusive();
-        if (!several && labels.size() > 1) {
-            throw new MalformedDataException(
-                    line,
-                    "a dictionary of scores with several labels for one text, " + quote(cell),
-                    "one label; to allow several, train with --multi-label");
-        }
-        if (scores.isFractional()) {
-            String reading =
-                    several ? "the labels with at least " + LabelScores.THRESHOLD : "the label with the highest one";
-            notices.add("a dictionary of fractional scores, read as " + reading, file + ":" + line);
-        }
-        return several && !scores.isUnknown()
-                ? labels.stream().map(JsonObject::quote).toList().toString()
-                : String.join("", labels);
-    }
-
-    /** In multi-label data, a blank cell is an empty list of labels, and only an absent field or a null is missing. */
-    private String labelCell(DataRecord record, String cell) {
-        if (kind != Kind.MULTI_LABEL) {
-            return SeveralLabels.unwrap(cell);
-        }
-        return cell.isEmpty() && record.value(Field.LABEL).isPresent() ? "[]" : cell;
-    }
-
-    private boolean leaveOut(DataRecord record, String what, String expected, String hint) {
-        if (options.strict()) {
-            throw new MalformedDataException(record.line(), what, expected + (hint.isEmpty() ? "" : "; " + hint));
-        }
-        String more = (hint.isEmpty() ? "" : hint + ", ") + "--strict refuses such rows";
-        notices.skip(what, " (" + more + ")", file + ":" + record.line());
-        return false;
     }
 
     private Sure sure(DataRecord record) {

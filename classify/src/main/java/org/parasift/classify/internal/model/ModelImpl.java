@@ -176,7 +176,7 @@ public final class ModelImpl extends Model {
 
     /** Returns the {@link #strongestWords} among the other terms that speak for a label, such as those of its layout. */
     public List<Term> strongestTerms(String label) {
-        int index = labelIndex(label);
+        int index = decisions().index(label);
         return metadata.strongest()
                 .map(stored -> stored.byLabel().get(index))
                 .or(() -> engine.featureWeights()
@@ -242,12 +242,13 @@ public final class ModelImpl extends Model {
         return with(metadata.withCalibration(calibration));
     }
 
+    private ModelDecisions decisions() {
+        return new ModelDecisions(labels(), metadata);
+    }
+
     @Override
     public DecisionPolicy policy() {
-        DecisionPolicy own = metadata.policy();
-        return labelNames().isStandard()
-                ? own
-                : new DecisionPolicy(labelNames().named(own.dropLabel()), own.review(), own.drop());
+        return metadata.namedPolicy();
     }
 
     @Override
@@ -261,21 +262,12 @@ public final class ModelImpl extends Model {
 
     @Override
     public ModelImpl withDropThreshold(double probability) {
-        if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException("drop threshold " + probability + " (expected 0 to 1)");
-        }
-        DecisionPolicy old = policy();
-        if (!labels().contains(old.dropLabel())) {
-            throw new IllegalArgumentException("the model has no label to drop (name one with withDropLabels)");
-        }
-        DecisionPolicy policy =
-                new DecisionPolicy(metadata.policy().dropLabel(), Math.min(old.review(), probability), probability);
-        return with(metadata.withPolicy(policy).withOptions(options().keepingTopicDropThreshold(old.drop())));
+        return with(decisions().withDropThreshold(probability));
     }
 
     @Override
     public List<String> dropLabels() {
-        return labels().contains(policy().dropLabel()) ? labelRules().dropLabels(policy()) : List.of();
+        return decisions().dropLabels();
     }
 
     /**
@@ -300,32 +292,17 @@ public final class ModelImpl extends Model {
         if (isNews()) {
             throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
         }
-        String first = labelNames().standard(sorted.get(0));
-        double drop = sorted.size() == 1 ? defaultDropThreshold(sorted.get(0)) : DecisionPolicy.STANDARD.drop();
-        double review = Math.min(DecisionPolicy.STANDARD.review(), drop);
-        return with(metadata.withPolicy(new DecisionPolicy(first, review, drop))
-                .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
+        return with(decisions().withDropLabels(sorted));
     }
 
-    private double defaultDropThreshold(String label) {
-        return labelRules().thresholds().dropThreshold(labelIndex(label), labels().size());
-    }
-
-    /** Returns a label's index in the engine, and throws {@link IllegalArgumentException} if there is no such label. */
-    private int labelIndex(String label) {
-        return labelNames().index(LabelList.indexOf(label, labels()));
-    }
-
+    /** Returns the thresholds that the user has set, by label. */
     public SortedMap<String, Double> thresholds() {
-        List<String> labels = labelNames().reordered(labels());
-        return labelRules().thresholds().fixed().byName(labels::get);
+        return decisions().thresholds();
     }
 
+    /** Sets the probability from which a label is predicted, and any drop threshold that follows from it. */
     public ModelImpl withThreshold(String label, double probability) {
-        ModelImpl changed = with(labelRules().thresholds().withFixed(labelIndex(label), probability, labels().size()));
-        List<String> dropped = dropLabels();
-        boolean decidesRemoval = dropped.size() == 1 && (labels().size() == 2 || dropped.contains(label));
-        return decidesRemoval ? changed.withDropThreshold(changed.defaultDropThreshold(dropped.getFirst())) : changed;
+        return with(decisions().withThreshold(label, probability));
     }
 
     @Override
@@ -335,12 +312,9 @@ public final class ModelImpl extends Model {
 
     @Override
     public ModelImpl withLabelThresholds(List<Double> thresholds) {
-        return with(new LabelThresholds(labelNames().reordered(thresholds)));
+        return with(decisions().with(new LabelThresholds(labelNames().reordered(thresholds))));
     }
 
-    private ModelImpl with(LabelThresholds thresholds) {
-        return with(metadata.withLabelRules(labelRules().withThresholds(thresholds)));
-    }
 
     // Site templates
 

@@ -135,6 +135,13 @@ public record ModelMetadata(
         labelRules.requireMatch(labels, policy);
     }
 
+    /** Returns the policy with the name that results have for its label. */
+    DecisionPolicy namedPolicy() {
+        return labelNames.isStandard()
+                ? policy
+                : new DecisionPolicy(labelNames.named(policy.dropLabel()), policy.review(), policy.drop());
+    }
+
     ModelMetadata withCalibration(Calibration other) {
         return new ModelMetadata(
                 other, policy, options, manifest, names, selfChecks, labelRules, labelNames, strongest);

@@ -1,0 +1,132 @@
+package org.parasift.train.corpus;
+
+import static org.parasift.io.internal.stream.MalformedDataException.quote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.parasift.io.internal.data.DataReaders;
+import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.record.Ambiguity;
+import org.parasift.io.internal.record.ArticleNames;
+import org.parasift.io.internal.record.ArticleRows;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.record.DataRecord;
+import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.record.SourceRecord;
+import org.parasift.io.internal.record.TableRow;
+import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.internal.text.SeveralLabels;
+
+/** Reads the label cells of one file: names, lists, dictionaries of scores and missing values. Not thread-safe. */
+final class LabelColumn {
+    /** Missing-value markers of R, pandas, spreadsheets and databases. */
+    static final Set<String> MISSING = Set.of("NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
+
+    private final String file;
+    private final CorpusOptions options;
+    private final boolean isMultiLabel;
+    private final Notices notices;
+    private final SkippedRows skipped;
+    private boolean naIsRegion;
+
+    LabelColumn(String file, CorpusOptions options, boolean isMultiLabel, Notices notices) {
+        this.file = file;
+        this.options = options;
+        this.isMultiLabel = isMultiLabel;
+        this.notices = notices;
+        this.skipped = new SkippedRows(file, options, notices);
+    }
+
+    /** Says whether {@code NA} is a label, because the others are {@link Regions}. */
+    void readNaAsRegion(boolean isRegion) {
+        naIsRegion = isRegion;
+    }
+
+    /** Returns a row's label, or an empty string if it has none, which is reported if one is {@code needed}. */
+    String label(DataRecord record, boolean needed) {
+        String cell = ParagraphSplitter.trim(record.text(Field.LABEL));
+        Optional<LabelScores> scores;
+        String label;
+        try {
+            scores = LabelScores.parse(cell, record.line());
+            label = scores.map(own -> labelOf(own, cell, record.line())).orElseGet(() -> labelCell(record, cell));
+        } catch (MalformedDataException e) {
+            if (needed) {
+                skipped.fail(e);
+            }
+            return "";
+        }
+        boolean missing = scores.isEmpty() && isMissing(label);
+        if (needed && (missing || label.isEmpty())) {
+            String expected = "a label in column " + quote(options.columns().label());
+            if (scores.filter(own -> !own.isUnknown()).isPresent()) {
+                String what = "a dictionary of scores in which no label applies";
+                skipped.leaveOut(
+                        record,
+                        options.strict() ? what + ", " + quote(cell) : what,
+                        expected,
+                        "--multi-label reads texts without labels");
+            } else {
+                skipped.leaveOut(
+                        record,
+                        "no label",
+                        expected,
+                        missing ? "--na-is-label treats values such as NA as labels" : "");
+            }
+        }
+        return missing ? "" : label;
+    }
+
+    private boolean isMissing(String label) {
+        return MISSING.contains(label) && !options.naIsLabel() && !(naIsRegion && label.equals(Regions.NA));
+    }
+
+    /** Returns the label that applies, or an empty string. For multi-label data, returns all as a JSON list. */
+    private String labelOf(LabelScores scores, String cell, long line) {
+        List<String> labels = isMultiLabel ? scores.positive() : scores.exclusive();
+        if (!isMultiLabel && labels.size() > 1) {
+            throw new MalformedDataException(
+                    line,
+                    "a dictionary of scores with several labels for one text, " + quote(cell),
+                    "one label; to allow several, train with --multi-label");
+        }
+        if (scores.isFractional()) {
+            String reading =
+                    isMultiLabel ? "the labels with at least " + LabelScores.THRESHOLD : "the label with the highest one";
+            notices.add("a dictionary of fractional scores, read as " + reading, file + ":" + line);
+        }
+        return isMultiLabel && !scores.isUnknown()
+                ? labels.stream().map(JsonObject::quote).toList().toString()
+                : String.join("", labels);
+    }
+
+    /** In multi-label data, a blank cell is an empty list of labels, and only an absent field or a null is missing. */
+    private String labelCell(DataRecord record, String cell) {
+        if (!isMultiLabel) {
+            return SeveralLabels.unwrap(cell);
+        }
+        return cell.isEmpty() && record.value(Field.LABEL).isPresent() ? "[]" : cell;
+    }
+}
