@@ -67,6 +67,20 @@ class FeatureColumnsTest {
     }
 
     @Test
+    void aTextWithOtherCellsIsNoRepetitionWhateverTheCaseOfTheHeader() throws IOException {
+        Path rows = Files.writeString(dir.resolve("unlabelled.csv"), """
+                Text,Desk,Price,Title
+                a new text,world,95,city plan
+                a new text,world,5,city plan
+                a new text,world,5,city plan
+                """);
+        assertThat(succeed("predict", rows, "-m", model, "--most-doubtful=3").out().lines())
+                .hasSize(3)
+                .anyMatch(line -> line.contains(",95,"))
+                .anyMatch(line -> line.contains(",5,"));
+    }
+
+    @Test
     void javaTrainsTheSameModelAndNeedsTheSameColumns() throws IOException {
         ParagraphClassifier loaded = ParagraphClassifier.load(model);
         assertThat(loaded.featureColumns()).isEqualTo(COLUMNS);

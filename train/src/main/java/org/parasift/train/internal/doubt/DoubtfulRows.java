@@ -1,4 +1,5 @@
 package org.parasift.train.internal.doubt;
+import org.parasift.features.internal.column.FeatureColumn;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -99,7 +100,7 @@ public final class DoubtfulRows<T> {
             return;
         }
         List<String> cells = featureColumns.stream()
-                .map(name -> input.columns().getOrDefault(name, ""))
+                .map(name -> FeatureColumn.find(name, input.columns()).orElse(""))
                 .toList();
         Entry<T> entry = new Entry<>(margin, offered++, new Content(Hashes.ofText(text), cells), row);
         Entry<T> same = byContent.get(entry.content());
