@@ -437,7 +437,7 @@ public final class ModelOption {
         Model read = readForLearning(console);
         if (!FineTuner.supports(read)) {
             throw new NoModelException(
-                    shown() + ": not a news model (expected the built-in model, or a fine-tuned one)");
+                    shown() + ": the model cannot be fine-tuned (expected the built-in model, or one fine-tuned from it)");
         }
         return read;
     }

@@ -75,7 +75,7 @@ class AdaptTest {
                 .isZero();
         Run wrong = Run.in(root, "", "adapt", "--unlabelled", site(6), "-m", linear, "-o", root.resolve("x.psm"));
         assertThat(wrong.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
-        assertThat(wrong.err()).contains("not a news model").hasLineCount(1);
+        assertThat(wrong.err()).contains("the model cannot be fine-tuned").hasLineCount(1);
         assertThat(Run.in(root, "", "adapt", "-o", root.resolve("x.psm")).code())
                 .isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(root.resolve("x.psm")).doesNotExist();

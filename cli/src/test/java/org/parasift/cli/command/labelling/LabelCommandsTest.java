@@ -137,7 +137,7 @@ class LabelCommandsTest {
                 .isZero();
         Run run = Run.in(root, "", "label", Run.SEEDS, "-o", root.resolve("l.csv"), "-m", linear);
         assertThat(run.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
-        assertThat(run.err()).contains("not a news model").hasLineCount(1);
+        assertThat(run.err()).contains("the model cannot be fine-tuned").hasLineCount(1);
     }
 
     @Test
