@@ -95,13 +95,16 @@ final class Charts {
                 "Histogram of probabilities",
                 Plot.Axis.share(chances.ofSpam() ? "P(spam)" : "probability of the predicted label"),
                 new Plot.Axis("rows (square-root scale)", 0, top, ticks, labels));
+        // As in the tables of the report, orange marks what is unwanted: spam, or else a wrong prediction.
+        long[] orange = counts[chances.ofSpam() ? 0 : 1];
+        long[] blue = counts[chances.ofSpam() ? 1 : 0];
         for (int b = 0; b < BARS; b++) {
             double from = (double) b / BARS;
             double middle = (b + 0.5) / BARS;
             double to = (b + 1.0) / BARS;
             double gap = 0.004;
-            plot.bar("yes", from + gap, middle, 0, Math.sqrt((double) counts[0][b]));
-            plot.bar("no", middle, to - gap, 0, Math.sqrt((double) counts[1][b]));
+            plot.bar("yes", from + gap, middle, 0, Math.sqrt((double) orange[b]));
+            plot.bar("no", middle, to - gap, 0, Math.sqrt((double) blue[b]));
         }
         return plot.svg();
     }
