@@ -132,7 +132,7 @@ public final class CleanCommand extends ArticleCommand {
         Model read = classifier.model();
         checkModel(read);
         CleaningSummary summary = new CleaningSummary(read);
-        page = options.report.isWanted() ? new CleaningReport(read) : null;
+        page = options.report.isWanted() ? new CleaningReport(read, rescue) : null;
         duplicates = options.markDuplicates ? new DuplicateMarks() : null;
         RecoveryFiles recovery = recoveryFiles();
         CleanRun run =

@@ -38,41 +38,77 @@ record CleaningTally(
 
     /** Adds a record, in input order. An article without a result was written by an interrupted run. */
     void add(InputDocument document, CleanedRecord cleaned) throws IOException {
-        if (!(document instanceof InputDocument.Text text)) {
-            if (report != null) {
-                report.addFailure();
-            }
+        saveIfRejected(document, cleaned);
+        count(document, cleaned);
+    }
+
+    /** Does the part of {@link #add} that does not depend on whether the record can be written. */
+    void saveIfRejected(InputDocument document, CleanedRecord cleaned) throws IOException {
+        if (rejects == null || !(document instanceof InputDocument.Text text)) {
             return;
         }
         CleanedArticle result = cleaned.result();
-        if (result != null) {
-            outcomes.checkPage(text, result);
-        }
-        if (rejects != null && result == null) {
+        if (result == null) {
             rejects.skip(text);
-        } else if (rejects != null && result != null) {
+        } else {
             rejects.write(text, result.isDroppedAsOffTopic(), guard);
         }
+    }
+
+    /** Counts a record whose file could not be written. */
+    void countUnwritten(InputDocument document, CleanedRecord cleaned, String reason) {
         if (report != null) {
-            Reported reported = Optional.ofNullable(cleaned.reported())
-                    .or(() -> DocumentRun.repeat(text, own -> reported(own, own.clean(cleaner))))
-                    .orElse(null);
-            if (reported == null) {
-                report.addFailure();
-                return;
+            Reported reported = forReport(report, document, cleaned);
+            if (reported != null) {
+                report.addUnwritten(reported.article(), reported.url(), reason);
+                summary.addUnwritten();
             }
-            report.add(reported.article(), reported.templates(), reported.url());
-            count(reported.article().cleaned()); // also after an interruption, so that the counts agree with the report
-        } else if (result != null) {
-            count(result);
-        } else {
-            outcomes.countResumed();
+        } else if (document instanceof InputDocument.Text) {
+            summary.addUnwritten();
+        }
+    }
+
+    /** Counts a record that was written, or that could not be read. */
+    void count(InputDocument document, CleanedRecord cleaned) {
+        CleanedArticle result = cleaned.result();
+        if (document instanceof InputDocument.Text text && result != null) {
+            outcomes.checkPage(text, result);
+        }
+        if (report != null) {
+            Reported reported = forReport(report, document, cleaned);
+            if (reported != null) {
+                report.add(reported.article(), reported.templates(), reported.url());
+                // also after an interruption, so that the counts agree with the report
+                count(reported.article().cleaned());
+            }
+        } else if (document instanceof InputDocument.Text) {
+            if (result == null) {
+                outcomes.countResumed();
+            } else {
+                count(result);
+            }
         }
     }
 
     private void count(CleanedArticle article) {
         outcomes.count(article);
         summary.add(article);
+    }
+
+    /** Returns what the report needs of an article. A record without one is added as a failure, and gives null. */
+    private @Nullable Reported forReport(CleaningReport page, InputDocument document, CleanedRecord cleaned) {
+        switch (document) {
+            case InputDocument.Failed failure -> page.addFailure(failure.id(), failure.reason());
+            case InputDocument.Text text -> {
+                Optional<Reported> reported = Optional.ofNullable(cleaned.reported())
+                        .or(() -> DocumentRun.repeat(text, own -> reported(own, own.clean(cleaner))));
+                if (reported.isPresent()) {
+                    return reported.get();
+                }
+                page.addFailure(text.id(), "could not be cleaned");
+            }
+        }
+        return null;
     }
 
     /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */

@@ -30,6 +30,8 @@ import org.parasift.io.internal.write.CleanedRecords.Entry;
 /** Writes each cleaned record to its own file, for {@code --out-dir}. The records of a {@link WholeJsonFile} share one. */
 final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private static final String OTHER_RESULT = "a link to a file for which an earlier record has another result";
+    private static final String TOO_LARGE =
+            "too large to be written whole with --out-dir (use -o FILE, or --to jsonl for a file per record)";
 
     private final RecordCleaner cleaning;
     private final CleanedRecords.Options options;
@@ -39,6 +41,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private final @Nullable LogOutput spans;
     private final DocumentRun run;
     private final WholeJsonFile whole;
+    private final PendingRecords pending;
 
     /** The input files in the folder that could not be cleaned in place. */
     private final Notices unreplaced = new Notices();
@@ -48,6 +51,13 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     /** The number of skipped articles that already had a file. */
     private long stale;
+
+    /** The log lines of a file, and why it could not be written, if so. */
+    private record Written(String log, Optional<String> failure) {
+        Written(String log) {
+            this(log, Optional.empty());
+        }
+    }
 
     /** Creates a sink for the records of a run. Without a log, {@code spans} is null. */
     FolderSink(
@@ -64,6 +74,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         this.spans = spans;
         this.run = run;
         this.whole = new WholeJsonFile(options, cleaning);
+        this.pending = new PendingRecords(cleaning.tally());
     }
 
     /** Cleans and writes the records, and returns the exit code. */
@@ -111,21 +122,26 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         }
         if (whole.takes(document)) {
             whole.add(document, cleaned, names.of(document).path());
-            cleaning.tally().add(document, cleaned);
+            hold(document, cleaned);
             if (whole.isComplete()) {
                 writeWholeFile();
             }
             return;
         }
         Entry entry = cleaned.entry().get();
-        cleaning.tally().add(document, cleaned);
+        hold(document, cleaned);
         CleanedArticle result = cleaned.result();
         boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
-        log(
+        finish(
                 switch (document) {
                     case InputDocument.Text text -> write(text, entry, result == null, omitted);
-                    case InputDocument.Failed failure -> writeObject(failure, entry);
+                    case InputDocument.Failed failure -> new Written(writeObject(failure, entry));
                 });
+    }
+
+    private void hold(InputDocument document, CleanedRecord cleaned) throws IOException {
+        cleaning.tally().saveIfRejected(document, cleaned);
+        pending.add(document, cleaned);
     }
 
     /** Writes a JSON object that has failed, with its fields and the error, if it replaces nothing else. Returns its log line. */
@@ -155,24 +171,25 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     private void writeWholeFile() throws IOException {
-        switch (whole.finish()) {
-            case WholeJsonFile.Cleaned(InputDocument.Text first, Entry entry) -> log(write(first, entry, false, false));
-            case WholeJsonFile.Unreadable(String lines) -> log(lines);
-            case WholeJsonFile.TooLarge(String file) ->
-                run.fail(
-                        file
-                                + ": too large to be written whole with --out-dir (use -o FILE, or --to jsonl for a file per record)");
-        }
+        finish(
+                switch (whole.finish()) {
+                    case WholeJsonFile.Cleaned(InputDocument.Text first, Entry entry) ->
+                        write(first, entry, false, false);
+                    case WholeJsonFile.Unreadable(String lines) -> new Written(lines);
+                    case WholeJsonFile.TooLarge(String file) -> fail(file, TOO_LARGE);
+                });
     }
 
-    private void log(String lines) throws IOException {
+    /** Logs and counts the records of a file. */
+    private void finish(Written file) throws IOException {
         if (spans != null) {
-            spans.write(lines);
+            spans.write(file.log());
         }
+        pending.finish(file.failure());
     }
 
-    /** Writes a file that is named after an article, unless an interrupted run has finished it. Returns its log lines. */
-    private String write(InputDocument.Text text, Entry entry, boolean isFinished, boolean omitted) throws IOException {
+    /** Writes a file that is named after an article, unless an interrupted run has finished it. */
+    private Written write(InputDocument.Text text, Entry entry, boolean isFinished, boolean omitted) throws IOException {
         hasSplitWrapper |= !whole.takes(text)
                 && text.origin().json().filter(FolderSink::followsWrapper).isPresent();
         RecordFile name = names.of(text);
@@ -182,19 +199,19 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                 unreplaced.add(
                         "already written by an earlier run",
                         target.path().resolve(name.path()).toString());
-                return ""; // nothing changes, so the earlier log still restores the file
+                return new Written(""); // nothing changes, so the earlier log still restores the file
             }
             String cause = name.obstacle()
                     .map("; the source is not cleaned in place, because "::concat)
                     .orElse("");
-            return fail(name, "--out-dir would overwrite " + conflict.get() + cause);
+            return fail(name.path(), "--out-dir would overwrite " + conflict.get() + cause);
         }
         if (conflict.isEmpty() && !target.files().take(name.path())) {
-            return fail(name, "two records have this name (expected ids that differ)");
+            return fail(name.path(), "two records have this name (expected ids that differ)");
         }
         if (isFinished) {
             target.keep(name);
-            return "";
+            return new Written("");
         }
         stale += omitted && target.files().has(name.path()) ? 1 : 0;
         if (name.inPlace()) {
@@ -203,14 +220,14 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         if (!omitted) {
             byte[] content = entry.text().getBytes(StandardCharsets.UTF_8);
             if (!target.mayWrite(name, content)) {
-                return fail(name, "--out-dir would overwrite " + ResultMarks.FOREIGN);
+                return fail(name.path(), "--out-dir would overwrite " + ResultMarks.FOREIGN);
             }
             if (!target.write(name, content, checksum(text))) {
-                return fail(name, OTHER_RESULT);
+                return fail(name.path(), OTHER_RESULT);
             }
             noteUnreplaced(name, text.origin().file());
         }
-        return entry.log();
+        return new Written(entry.log());
     }
 
     private static boolean followsWrapper(JsonObject json) {
@@ -218,12 +235,12 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     /** Stages an article's own file. That of an omitted article is staged unchanged, so that an edit is noticed. */
-    private String replace(RecordFile name, Entry entry, boolean omitted) throws IOException {
+    private Written replace(RecordFile name, Entry entry, boolean omitted) throws IOException {
         byte[] original = Files.readAllBytes(target.path().resolve(name.path()));
         if (!target.replace(name, omitted ? original : entry.text().getBytes(StandardCharsets.UTF_8))) {
-            return fail(name, OTHER_RESULT);
+            return fail(name.path(), OTHER_RESULT);
         }
-        return Restorer.restorable(entry.log(), entry.text(), original);
+        return new Written(Restorer.restorable(entry.log(), entry.text(), original));
     }
 
     private static String checksum(InputDocument document) {
@@ -237,9 +254,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                 : cleaning.tally().guard().conflict(target.path().resolve(name.path()));
     }
 
-    private String fail(RecordFile name, String cause) {
-        run.fail(name.path() + ": " + cause);
-        return "";
+    private Written fail(String file, String cause) {
+        String reason = file + ": " + cause;
+        run.fail(reason);
+        return new Written("", Optional.of(reason));
     }
 
     private void noteUnreplaced(RecordFile name, String source) {
@@ -259,32 +277,56 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     public void skip(InputDocument document) throws IOException {
         Optional<InputDocument.Text> cutOff = whole.endsBefore(document) ? whole.forget() : Optional.empty();
         if (cutOff.isPresent()) {
-            keep(cutOff.get());
+            finishSkipped(cutOff.get());
         }
+        hold(document, CleanedRecord.SKIPPED);
         if (!whole.takes(document)) {
-            keep(document);
+            finishSkipped(document);
         } else if (whole.skip(document)) {
-            keep(whole.forget().map(InputDocument.class::cast).orElse(document));
+            finishSkipped(whole.forget().map(InputDocument.class::cast).orElse(document));
         }
-        cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }
 
-    /** Keeps the file that an interrupted run has written for a record. */
-    private void keep(InputDocument document) throws IOException {
-        RecordFile name = names.of(document);
-        if (document instanceof InputDocument.Text text && mayBeEarlierResult(name) && !whole.takes(text)) {
+    /** Keeps and counts the file that an interrupted run has named after a record. Only a report counts that run's articles. */
+    private void finishSkipped(InputDocument document) throws IOException {
+        boolean isMissing = document instanceof InputDocument.Text text
+                && !keep(text)
+                && cleaning.tally().report() != null
+                && !isOmitted(text);
+        pending.finish(
+                isMissing
+                        ? Optional.of(names.of(document).path() + ": not written by the interrupted run")
+                        : Optional.empty());
+    }
+
+    /** Keeps the file that an interrupted run has written for an article, and returns whether there is one. */
+    private boolean keep(InputDocument.Text text) throws IOException {
+        RecordFile name = names.of(text);
+        if (mayBeEarlierResult(name) && !whole.takes(text)) {
             Optional<CleanedRecord> cleaned = DocumentRun.repeat(text, this::clean);
-            if (cleaned.isPresent()) {
-                earlier.recognize(text, name, cleaned.get().entry().get().text());
-            }
+            return cleaned.isPresent()
+                    && earlier.recognize(text, name, cleaned.get().entry().get().text());
         }
-        boolean named = document instanceof InputDocument.Text
-                && conflict(name).isEmpty()
-                && target.files().take(name.path());
-        if (named && !target.keep(name) && name.inPlace()) {
+        if (conflict(name).isPresent() || !target.files().take(name.path())) {
+            return false;
+        }
+        if (target.keep(name)) {
+            return true;
+        }
+        if (name.inPlace()) {
             unreplaced.add(
                     "not cleaned in place by the interrupted run (clean such files again)",
                     target.path().resolve(name.path()).toString());
+            return false;
         }
+        return target.hasResult(name, () -> checksum(text));
+    }
+
+    /** Returns whether an article gets no file, because it is off-topic. */
+    private boolean isOmitted(InputDocument.Text text) {
+        return options.skipOffTopic()
+                && !whole.takes(text)
+                && DocumentRun.repeat(text, own -> own.clean(cleaning.cleaner()).isDroppedAsOffTopic())
+                        .orElse(false);
     }
 }

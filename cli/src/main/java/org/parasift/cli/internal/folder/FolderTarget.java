@@ -209,9 +209,12 @@ public final class FolderTarget implements Closeable {
 
     /** Returns whether an earlier run without a checkpoint has finished a file, from an input with this checksum. Thread-safe. */
     public boolean isFinished(RecordFile name, Supplier<String> input) throws IOException {
-        return keepsFiles
-                && settings.isFinished(name.path())
-                && (marks.isResultOf(name.path(), input.get()) || (settings.isAdopted() && !marks.has(name.path())));
+        return keepsFiles && settings.isFinished(name.path()) && hasResult(name, input);
+    }
+
+    /** Returns whether a file was written from an input with this checksum, as far as the folder records it. Thread-safe. */
+    public boolean hasResult(RecordFile name, Supplier<String> input) {
+        return marks.isResultOf(name.path(), input.get()) || (settings.isAdopted() && !marks.has(name.path()));
     }
 
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */

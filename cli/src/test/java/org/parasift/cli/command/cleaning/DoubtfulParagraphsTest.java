@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -112,7 +113,8 @@ class DoubtfulParagraphsTest {
 
     @Test
     void aRuleThatWouldDropTheStoryIsNotOffered() throws IOException {
-        assertThat(report(row("The talks will maybe end in May.", "Maybe end in May.", "Perhaps not.")))
+        String page = report(row("The talks will maybe end in May.", "Maybe end in May.", "Perhaps not."));
+        assertThat(page.substring(page.indexOf("<section id=\"doubtful\"")))
                 .contains("also in kept text", "too short for a rule")
                 .doesNotContain("type=\"checkbox\"");
     }
@@ -129,7 +131,10 @@ class DoubtfulParagraphsTest {
 
     @Test
     void emptySectionsAreOmitted() throws IOException {
-        assertThat(report(row(STORY))).doesNotContain("<h2", "<a ", "Doubtful");
+        String page = report(row(STORY));
+        assertThat(Pattern.compile("<h2>([^<]*)").matcher(page).results().map(heading -> heading.group(1).strip()))
+                .containsExactly("All articles", "Kept articles", "Correct the result");
+        assertThat(page).doesNotContain("Doubtful");
         assertThat(report(row(STORY, "A casino."))).doesNotContain("By site", "Most frequently", "<table");
     }
 
@@ -141,8 +146,8 @@ class DoubtfulParagraphsTest {
         try (Browser browser =
                 Browser.open(root, root.resolve("report.html").toUri().toString(), 320, 740)) {
             browser.await("document.readyState === 'complete' && document.getElementById('rescue') !== null");
-            browser.click("[name=keep]");
-            browser.click("[name=drop]");
+            browser.click(".doubt [name=keep]");
+            browser.click(".doubt [name=drop]");
             browser.reload();
             command = browser.value("document.getElementById('command').textContent");
             assertThat(browser.value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))

@@ -38,7 +38,7 @@ class DropIdsTest {
         assertThat(run.lines()[0]).contains("ceasefire");
         assertThat(run.lines()[1]).contains("\"text\":\"\"", "\"topic\": \"off-topic\"", "\"topic_probability\": 0.9");
         assertThat(run.err())
-                .contains("--drop-ids: 1 article emptied\n", "kept 1, dropped 1 as off-topic")
+                .contains("--drop-ids: 1 article emptied\n", "kept 1, dropped 0 as off-topic, dropped 1 by id")
                 .doesNotContain("to keep them", "lost more than half");
     }
 
@@ -86,7 +86,7 @@ class DropIdsTest {
         for (int i = 0; i < ids.size(); i++) {
             Run run = clean(input.toString(), "--drop-ids", ids(Rescue.line(ids.get(i))));
             assertThat(run.lines()[i]).as(ids.get(i)).contains("off-topic");
-            assertThat(run.err()).as(ids.get(i)).contains("dropped 1 as off-topic");
+            assertThat(run.err()).as(ids.get(i)).contains("dropped 1 by id");
         }
     }
 

@@ -34,6 +34,7 @@ final class BoilerplateSection {
     private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
     private final RemovalTerms terms;
     private long blank;
+    private long droppedById;
     private long undercount;
 
     private static final class Totals {
@@ -100,16 +101,14 @@ final class BoilerplateSection {
         String name = reported.site().isEmpty() ? UNKNOWN_SITE : reported.site();
         totals.add(own);
         sites.computeIfAbsent(tracked(sites, name), key -> new Totals()).add(own);
-        if (CleaningSummary.isBlank(article)) {
+        Fate fate = Fate.of(reported.cleaned());
+        if (fate == Fate.BLANK) {
             blank++;
+        } else if (fate == Fate.DROPPED_BY_ID) {
+            droppedById++;
         } else if (!reported.isDropped()) {
             outcomes.merge(article.outcome(), 1L, Long::sum);
         }
-    }
-
-    /** Returns the number of articles from which the topic filter removed text. */
-    long offTopic() {
-        return totals.offTopic;
     }
 
     /** Returns the section, or empty if it would add nothing to the summary. */
@@ -142,8 +141,12 @@ final class BoilerplateSection {
     private View outcomeTable() {
         List<List<String>> outcomeRows = new ArrayList<>();
         outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), NumberFormats.grouped(count))));
-        if (totals.offTopic > 0) {
-            outcomeRows.add(List.of("dropped as " + terms.unwanted(), NumberFormats.grouped(totals.offTopic)));
+        long offTopic = totals.offTopic - droppedById;
+        if (offTopic > 0) {
+            outcomeRows.add(List.of("dropped as " + terms.unwanted(), NumberFormats.grouped(offTopic)));
+        }
+        if (droppedById > 0) {
+            outcomeRows.add(List.of("dropped by id", NumberFormats.grouped(droppedById)));
         }
         if (blank > 0) {
             outcomeRows.add(List.of("had no text", NumberFormats.grouped(blank)));

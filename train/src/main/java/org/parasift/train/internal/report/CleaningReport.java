@@ -8,10 +8,11 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Template;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.internal.html.Html;
 
 /**
- * Builds an HTML page that shows what a cleaning run did: the articles that it dropped as off-topic or kept in doubt, the paragraphs that
+ * Builds an HTML page that shows what a cleaning run did: what became of each article, the paragraphs that
  * it was unsure of, and the boilerplate that it removed. It needs no labels. Memory use and page size are bounded for any
  * number of articles. Not thread-safe.
  */
@@ -24,19 +25,26 @@ public final class CleaningReport {
     private final RemovalSections removals;
     private final BoilerplateSection statistics;
     private final RemovalTerms terms;
-    private long failed;
+    private final ArticleLists lists = new ArticleLists();
+    private final Rescue rescue;
+    private long unreadable;
 
     /** Creates a report for a model that removes the label {@code spam}. */
     public CleaningReport() {
-        this(RemovalTerms.NEWS);
+        this(RemovalTerms.NEWS, Rescue.NONE);
     }
 
-    /** Creates a report that ranks paragraphs by the probability of the labels that a model removes. */
-    public CleaningReport(Model model) {
-        this(RemovalTerms.of(model));
+    /**
+     * Creates a report that ranks paragraphs by the probability of the labels that a model removes.
+     *
+     * @param rescue the articles that the run keeps or drops by id
+     */
+    public CleaningReport(Model model, Rescue rescue) {
+        this(RemovalTerms.of(model), rescue);
     }
 
-    private CleaningReport(RemovalTerms terms) {
+    private CleaningReport(RemovalTerms terms, Rescue rescue) {
+        this.rescue = rescue;
         this.terms = terms;
         summary = new CleaningSummary(terms);
         doubts = new DoubtSections(terms.dropLabels());
@@ -52,7 +60,8 @@ public final class CleaningReport {
      */
     public void add(ReportedArticle reported, List<Template> removing, String url) {
         summary.add(reported.cleaned());
-        topic.add(reported, url);
+        lists.add(entry(reported, url, ""), Fate.of(reported.cleaned()));
+        topic.add(reported);
         doubts.add(reported);
         statistics.add(reported, removing);
         if (!reported.isDropped()) {
@@ -60,12 +69,24 @@ public final class CleaningReport {
         }
     }
 
-    /** Counts a record that could not be read. */
-    public void addFailure() {
-        failed++;
+    /** Adds an article whose result could not be written. It appears only among the failures. */
+    public void addUnwritten(ReportedArticle reported, String url, String reason) {
+        summary.addUnwritten();
+        lists.add(entry(reported, url, reason), Fate.UNWRITTEN);
     }
 
-    /** Renders the page without the topic filter and the corrections. It is self-contained and has no scripts. */
+    private ArticleEntry entry(ReportedArticle reported, String url, String problem) {
+        boolean isKeptById = rescue.lists(reported.id()) && !rescue.drops(reported.id());
+        return new ArticleEntry(reported, url, isKeptById, problem);
+    }
+
+    /** Adds a record that could not be read. */
+    public void addFailure(String id, String reason) {
+        unreadable++;
+        lists.addUnreadable(id, reason);
+    }
+
+    /** Renders the page without the articles, the topic filter and the corrections. It is self-contained and has no scripts. */
     public String html() {
         return Html.styledPage(TITLE, "cleaning", view());
     }
@@ -75,45 +96,38 @@ public final class CleaningReport {
      * correct them to {@code command}.
      */
     public String html(Model model, RerunCommand command) {
-        return interactiveView(model, command)
-                .map(view -> Html.interactivePage(TITLE, "cleaning", view))
-                .orElseGet(this::html);
+        return lists.isEmpty() ? html() : Html.interactivePage(TITLE, "cleaning", interactiveView(model, command));
     }
 
     /** Writes the page of {@link #html(Model, RerunCommand)}, which can be large, without holding it in memory. */
     public void write(Writer out, Model model, RerunCommand command) throws IOException {
-        Optional<View> view = interactiveView(model, command);
-        if (view.isPresent()) {
-            Html.writeInteractivePage(out, TITLE, "cleaning", view.get());
-        } else {
+        if (lists.isEmpty()) {
             out.write(html());
+        } else {
+            Html.writeInteractivePage(out, TITLE, "cleaning", interactiveView(model, command));
         }
     }
 
-    /** Returns the values of the page with its controls, or empty if there is nothing to correct. */
-    private Optional<View> interactiveView(Model model, RerunCommand command) {
+    /** Returns the values of the page with its controls. */
+    private View interactiveView(Model model, RerunCommand command) {
         Optional<TopicModel> filter = ModelImpl.of(model).topicModel().filter(any -> model.judgesSubject());
-        boolean hasLists = !doubts.isEmpty() || (filter.isPresent() && topic.hasLists());
-        boolean showsTopic = filter.isPresent() && (topic.hasChart() || topic.notChecked() > 0);
-        if (!hasLists && !showsTopic && removals.isEmpty()) {
-            return Optional.empty();
-        }
         View view = view().and("rerun", true)
-                .and("hasLists", hasLists)
+                .and("hasFilter", filter.isPresent())
                 .and("correctsDoubts", !doubts.isEmpty())
                 .and("correctsRemovals", doubts.isEmpty())
                 .and("command", command.line())
                 .and("keepFile", command.keepFile())
                 .and("dropFile", command.dropFile())
                 .and("caveat", command.caveat());
+        lists.view(terms).forEach(view::and);
         filter.ifPresent(topicModel -> topic.view(topicModel, command).forEach(view::and));
-        return Optional.of(view);
+        return view;
     }
 
     private View view() {
         return terms.view()
                 .and("summary", summaryView())
-                .unlessZero("failed", failed, "record")
+                .unlessZero("unreadable", unreadable, "record")
                 .and("uncertain", doubts.removedView())
                 .and("doubtful", doubts.keptView())
                 .and("groups", removals.views())
@@ -127,6 +141,6 @@ public final class CleaningReport {
                 .and("removedFromAll", summary.removed())
                 .and("removedFromKept", summary.removedFromKept())
                 .and("keptInDoubt", summary.doubtful())
-                .unlessZero("partlyDropped", statistics.offTopic() - summary.dropped(), "kept article");
+                .unlessZero("partlyDropped", lists.partlyDropped(), "kept article");
     }
 }

@@ -1,6 +1,9 @@
 package org.parasift.train.internal.report;
 
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
@@ -20,9 +23,7 @@ public final class CleaningSummary {
     private final Counts kept = new Counts();
     private final KeptTopics topics = new KeptTopics();
     private final RemovalTerms terms;
-    private long dropped;
-    private long emptied;
-    private long blank;
+    private final Map<Fate, Long> fates = new EnumMap<>(Fate.class);
     private long doubtfulParagraphs;
     private long doubtfulSegments;
 
@@ -62,23 +63,23 @@ public final class CleaningSummary {
     /** Counts an article. It is kept only if some of its text remains. */
     public void add(CleanedArticle article) {
         all.add(article);
-        if (hasTextLeft(article)) {
+        Fate fate = Fate.of(article);
+        fates.merge(fate, 1L, Long::sum);
+        if (fate == Fate.KEPT) {
             kept.add(article);
             topics.add(CleaningResult.of(article));
             countDoubts(article);
-        } else if (isBlank(article)) {
-            blank++;
-        } else if (CleaningResult.of(article).isDroppedByTopicFilter()) {
-            dropped++;
-        } else {
-            emptied++;
         }
+    }
+
+    /** Counts an article whose result could not be written. Its paragraphs count as neither kept nor removed. */
+    public void addUnwritten() {
+        fates.merge(Fate.UNWRITTEN, 1L, Long::sum);
     }
 
     /** Returns whether any text of an article is written. */
     public static boolean hasTextLeft(CleanedArticle article) {
-        boolean hasParagraph = article.removedCount() < article.verdicts().size() && !isBlank(article);
-        return hasParagraph || !CleaningResult.of(article).textWithKeptFields().isBlank();
+        return Fate.of(article) == Fate.KEPT;
     }
 
     /** Returns whether an article had no text before cleaning, like an empty row of a table. */
@@ -112,19 +113,30 @@ public final class CleaningSummary {
         return all.articles == 0;
     }
 
-    /** Returns the number of articles that were dropped as off-topic. */
-    public long dropped() {
-        return dropped;
+    private long count(Fate fate) {
+        return fates.getOrDefault(fate, 0L);
     }
 
-    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}, and any others without text. */
+    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}, and any others that left no text. */
     public String read() {
-        return NumberFormats.count(all.articles, "article") + ": kept " + NumberFormats.grouped(kept.articles)
-                + (dropped == 0 && !terms.isNews()
-                        ? ""
-                        : ", dropped " + NumberFormats.grouped(dropped) + " as " + terms.unwanted())
-                + (emptied == 0 ? "" : ", emptied " + NumberFormats.grouped(emptied) + " as " + terms.removed())
-                + (blank == 0 ? "" : ", " + NumberFormats.grouped(blank) + " had no text");
+        StringJoiner counts = new StringJoiner(", ");
+        for (Fate fate : Fate.values()) {
+            if (count(fate) > 0 || fate == Fate.KEPT || (fate == Fate.OFF_TOPIC && terms.isNews())) {
+                counts.add(describe(fate, NumberFormats.grouped(count(fate))));
+            }
+        }
+        return NumberFormats.count(all.articles + count(Fate.UNWRITTEN), "article") + ": " + counts;
+    }
+
+    private String describe(Fate fate, String count) {
+        return switch (fate) {
+            case KEPT -> "kept " + count;
+            case OFF_TOPIC -> "dropped " + count + " as " + terms.unwanted();
+            case DROPPED_BY_ID -> "dropped " + count + " by id";
+            case EMPTIED -> "emptied " + count + " as " + terms.removed();
+            case BLANK -> count + " had no text";
+            case UNWRITTEN -> count + " could not be written";
+        };
     }
 
     /** Describes the topics of the kept articles: {@code 72 sure, 33 doubtful}; empty without any, or without the filter. */
@@ -144,7 +156,8 @@ public final class CleaningSummary {
 
     /** Describes the text removed from the kept articles; empty if none was kept, or no other had text. */
     public Optional<String> removedFromKept() {
-        return kept.articles == 0 || dropped + emptied == 0 ? Optional.empty() : Optional.of(kept.removed());
+        long lost = all.articles - kept.articles - count(Fate.BLANK);
+        return kept.articles == 0 || lost == 0 ? Optional.empty() : Optional.of(kept.removed());
     }
 
     /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be spam}. */

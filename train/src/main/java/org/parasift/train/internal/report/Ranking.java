@@ -37,7 +37,7 @@ final class Ranking {
 
     void add(double score, int size, Supplier<View> view) {
         count++;
-        if (score > cutoff) {
+        if (admits(score)) {
             insert(new Item(score, count, size, "", view.get()));
         }
     }
@@ -45,13 +45,18 @@ final class Ranking {
     /** Adds an item without a size. Of the items with the same key, only the best is kept. */
     void addDistinct(String key, double score, Supplier<View> view) {
         count++;
-        if (score <= cutoff) {
+        if (!admits(score)) {
             return;
         }
         best.removeIf(item -> item.key().equals(key) && item.score() < score);
         if (best.stream().noneMatch(item -> item.key().equals(key))) {
             insert(new Item(score, count, 0, key, view.get()));
         }
+    }
+
+    /** Returns whether an item with this score could still be kept. */
+    boolean admits(double score) {
+        return score > cutoff;
     }
 
     private void insert(Item item) {

@@ -44,13 +44,9 @@ final class RemovalSections {
         ranking.add(article.removedCharCount(), () -> describe(reported, LARGE_RUN));
     }
 
-    boolean isEmpty() {
-        return removals == 0;
-    }
-
     /** Returns the sections that are not empty. */
     List<View> views() {
-        if (isEmpty()) {
+        if (removals == 0) {
             return List.of();
         }
         if (isSmall()) {
@@ -65,7 +61,7 @@ final class RemovalSections {
             sections.add(shortened.view("Shortened articles").and("anchor", "shortened"));
         }
         if (emptied.count > 0) {
-            sections.add(emptied.view("Articles with only " + terms.removed()).and("anchor", "emptied"));
+            sections.add(emptied.view("Removals from articles with only " + terms.removed()).and("anchor", "largest-emptied"));
         }
         return List.copyOf(sections);
     }

@@ -11,7 +11,7 @@ import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
-/** The part of the cleaning report for checking the topic filter: a histogram, other thresholds and the closest calls. */
+/** The part of the cleaning report for checking the topic filter: a histogram and other thresholds. */
 final class TopicSection {
     private static final int BINS = 100;
     private static final int BINS_PER_BAR = 2;
@@ -26,15 +26,15 @@ final class TopicSection {
     /** The articles in each bin that the threshold decides: no option keeps them, and they have more than boilerplate. */
     private final long[] decided = new long[BINS];
 
-    private final ArticleList dropped = new ArticleList(1000, 6_000_000);
-    private final ArticleList review = new ArticleList(500, 2_000_000);
+    private long dropped;
+    private long review;
     private long onTopic;
     private long exempt;
     private long excluded;
     private long notChecked;
     private long withoutText;
 
-    void add(ReportedArticle article, String url) {
+    void add(ReportedArticle article) {
         if (article.isDropped() && CleaningResult.of(article.cleaned()).isExcluded()) {
             excluded++;
             return;
@@ -53,12 +53,12 @@ final class TopicSection {
         int bin = bin(probability);
         bins[bin]++;
         if (article.isDropped()) {
-            dropped.add(article, url, probability);
+            dropped++;
         } else if (CleaningResult.of(article.cleaned()).isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
             exempt++;
             return;
         } else if (topic.status() == Topic.Status.REVIEW) {
-            review.add(article, url, -probability);
+            review++;
         } else {
             onTopic++;
         }
@@ -74,38 +74,23 @@ final class TopicSection {
         return bin;
     }
 
-    /** Returns the values of the two article lists and of the chart. */
+    /** Returns the values of the chart, and those that the article lists share with it. */
     View view(TopicModel model, RerunCommand command) {
         return View.of("topicName", model.name())
-                .and(
-                        "droppedList",
-                        dropped.view("dropped", "Dropped articles").map(list -> list.and("isDropped", true)))
-                .and(
-                        "reviewList",
-                        review.view("review", "Doubtful articles")
-                                .map(list -> list.and("reviewThreshold", NumberFormats.plain(model.review()))))
+                .and("reviewThreshold", NumberFormats.plain(model.review()))
                 .and("topic", hasChart() ? Optional.of(chart(model, command)) : Optional.empty())
                 .unlessZero("unchecked", hasChart() ? 0 : notChecked, "article")
                 .and("thresholdOption", command.customThreshold() ? NumberFormats.plain(model.threshold()) : "");
     }
 
-    /** Returns the number of articles that were too short for the filter, or in a language that it does not cover. */
-    long notChecked() {
-        return notChecked;
-    }
-
-    boolean hasLists() {
-        return dropped.count() + review.count() > 0;
-    }
-
     /** A single article that passed the filter needs no histogram. */
-    boolean hasChart() {
-        return hasLists() || Arrays.stream(bins).sum() > 1;
+    private boolean hasChart() {
+        return dropped + review > 0 || Arrays.stream(bins).sum() > 1;
     }
 
     private View chart(TopicModel model, RerunCommand command) {
-        return View.of("dropped", NumberFormats.grouped(dropped.count()))
-                .and("review", NumberFormats.grouped(review.count()))
+        return View.of("dropped", NumberFormats.grouped(dropped))
+                .and("review", NumberFormats.grouped(review))
                 .and("onTopic", NumberFormats.grouped(onTopic))
                 .unlessZero("exempt", exempt)
                 .unlessZero("excluded", excluded)
@@ -168,7 +153,7 @@ final class TopicSection {
         if (model.review() > current) {
             kept.put(model.review(), always + onTopic);
         }
-        long keptNow = always + review.count() + onTopic;
+        long keptNow = always + review + onTopic;
         kept.put(current, keptNow);
         List<View> rows = new ArrayList<>();
         kept.forEach((threshold, count) -> rows.add(View.of("value", NumberFormats.plain(threshold))

@@ -46,6 +46,13 @@ final class View extends AbstractMap<String, Object> {
                 .and("value", value);
     }
 
+    /** Returns the number of characters in the values that are strings. */
+    int textLength() {
+        return values.values().stream()
+                .mapToInt(value -> value instanceof String text ? text.length() : 0)
+                .sum();
+    }
+
     @Override
     public Set<Entry<String, Object>> entrySet() {
         return values.entrySet();

@@ -25,9 +25,16 @@ const tickedRules = () => ruleBoxes.filter(box => box.checked).map(rule);
 const fold = text => text.replace(/[‘’‚‛‹›ʼ´`]/g, "'").replace(/[“”„‟«»]/g, '"')
   .normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').replace(/\p{Pd}/gu, '-').replace(/\s+/g, ' ').toLowerCase();
 
+// Splits a search into terms. Words in quotation marks are one term, and must appear in that order.
+function searchTerms(query) {
+  const terms = fold(query).replace(/[「」『』]/g, '"').matchAll(/"([^"]*)"?|'(.+?)'(?=\s|$)|[^\s"]+/g);
+  return [...terms].map(term => (term[1] ?? term[2] ?? term[0]).trim()).filter(Boolean);
+}
+
 // Identifies this report. All local files may share one storage, and the same id can be another article in another report.
 function fingerprint() {
   const text = by('command').textContent + all('.articles li').map(item => item.dataset.probability).join()
+    + all('.articles b').map(title => title.textContent).join()
     + [...boxes, ...ruleBoxes].map(box => box.value).join();
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 31) + text.charCodeAt(i) | 0;
@@ -94,7 +101,7 @@ function showThreshold(value) {
   by('marker').setAttribute('x', 100 * value + '%');
   by('marker').lastChild.textContent = 'drop ' + value;
   for (const [list, change] of [['dropped', 'kept'], ['review', 'dropped']]) {
-    all('#' + list + ' li').forEach(item => {
+    all('#' + list + ' li[data-probability]').forEach(item => {
       const fate = Number(item.dataset.probability) < value ? 'dropped' : 'kept';
       item.querySelector('em').textContent = fate === change ? ' · ' + fate + ' at ' + value : '';
     });
@@ -147,7 +154,8 @@ function passages(text) {
 }
 
 // Returns a paragraph that quotes a passage, with the words highlighted.
-function excerpt(passage, words) {
+function excerpt(passage, terms) {
+  const words = terms.flatMap(term => term.split(' '));
   const paragraph = Object.assign(document.createElement('p'), { className: 'excerpt', dir: 'auto' });
   for (const token of passage.split(/([\s、。，]+)/)) {
     const matches = words.some(each => fold(token).includes(each));
@@ -159,7 +167,7 @@ function excerpt(passage, words) {
 // Quotes the passage that matches best, unless the article's title, site, id and lead already show as much.
 function explainMatch(item, words) {
   const visible = all('b, bdi, p', item).map(part => part.textContent).join(' ');
-  const text = item.querySelector('blockquote').textContent;
+  const text = item.querySelector('blockquote')?.textContent ?? '';
   const [shown, whole] = [visible, text].map(fold);
   const missing = words.filter(word => rate(shown, word) < rate(whole, word));
   const explains = passage => !missing.length || missing.some(word => rate(fold(passage), word) > rate(shown, word));
@@ -171,16 +179,16 @@ function explainMatch(item, words) {
   if (best.passage) item.querySelector('details').before(excerpt(best.passage, words));
 }
 
-// Adds search and paging to a list of articles.
+// Adds search and paging to a list of articles. Returns a function that runs a search and counts its matches.
 function browse(section) {
   const items = all('li', section);
   const texts = []; // folded at the first search
-  const text = i => texts[i] ??= fold(all('b, bdi, blockquote', items[i]).map(part => part.textContent).join(' '));
+  const text = i => texts[i] ??= fold(all('b, bdi, .problem, blockquote', items[i]).map(part => part.textContent).join(' '));
   const search = section.querySelector('[type=search]');
   const more = section.querySelector('.more');
   let limit = PREVIEW;
   const show = () => {
-    const words = fold(search.value).split(/\s+/).filter(Boolean);
+    const words = searchTerms(search.value);
     let matches = 0;
     items.forEach((item, i) => { item.hidden = !words.every(word => text(i).includes(word)) || ++matches > limit; });
     all('.excerpt', section).forEach(old => old.remove());
@@ -190,6 +198,7 @@ function browse(section) {
     more.hidden = matches <= limit;
     section.querySelector('[role=status]').textContent =
       matches ? 'Showing ' + number(Math.min(limit, matches)) + ' of ' + number(matches) : 'No listed article matches';
+    return matches;
   };
   search.addEventListener('input', () => { limit = PAGE; show(); });
   more.addEventListener('click', () => { limit += 5 * PAGE; show(); });
@@ -198,10 +207,31 @@ function browse(section) {
     tick(shown.filter(box => ticked.get(box.value) !== 'keep'), true); // an article to keep is never dropped in bulk
   }));
   show();
+  return query => {
+    search.value = query;
+    limit = query ? PAGE : PREVIEW;
+    return show();
+  };
+}
+
+// Runs one search in every list, and shows only those with matches.
+function searchAll(searches) {
+  const query = by('find').value;
+  const links = [];
+  for (const [section, search] of searches) {
+    const matches = search(query);
+    section.hidden = query.trim() && !matches;
+    const textContent = section.dataset.heading + ': ' + number(matches);
+    if (matches) links.push(Object.assign(document.createElement('a'), { href: '#' + section.id, textContent }));
+  }
+  const none = links.length ? '' : 'No listed article matches. ';
+  const coverage = document.querySelector('.coverage') ? 'This run is too large to search every text; see the note above each list.' : '';
+  by('found').replaceChildren(...query.trim() ? [...links, none + coverage] : []);
 }
 
 all('.control').forEach(control => { control.hidden = false; });
-all('.listing').forEach(browse);
+const searches = new Map(all('.listing').map(section => [section, browse(section)]));
+by('find').addEventListener('input', () => searchAll(searches));
 boxes.forEach(box => box.addEventListener('change', () => tick([box], box.checked)));
 ruleBoxes.forEach(box => box.addEventListener('change', () => {
   remember();

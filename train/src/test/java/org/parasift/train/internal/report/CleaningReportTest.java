@@ -22,7 +22,7 @@ class CleaningReportTest {
         for (String site : List.of("a.example", "a.example", "<b>")) {
             add(report, "<i>", site, cleaner.clean("The talks ended.\nAdvert <script> {{title}}\n"));
         }
-        report.addFailure();
+        report.addFailure("b", "broken JSON");
         assertThat(report.html())
                 .contains(
                         "Removed 3 of 6 paragraphs",
