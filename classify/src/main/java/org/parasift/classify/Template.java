@@ -99,13 +99,18 @@ public record Template(
         return siteArticles == 0 ? 0 : (double) articles / siteArticles;
     }
 
-    /** {@return the reason that is reported for a matching line, such as <code>in 58 of 60 articles of this site</code>} */
+    /**
+     * Returns the reason that is reported for a matching line.
+     *
+     * @return a phrase such as {@code in 58 of 60 articles of this site}, or {@code in 58 of 60 articles} if the template is
+     *     for every site
+     */
     public String reason() {
         if (articles == 0) {
             return "matches a site template";
         }
         return (match == Match.WORDS ? "in " : "similar lines in ") + articles + " of " + siteArticles
-                + " articles of this site";
+                + (site.isEmpty() ? " articles" : " articles of this site");
     }
 
     private static void requireProbability(String name, double value) {

@@ -102,7 +102,7 @@ class SiteTemplatesTest {
         CleanedArticle cleaned = cleaner(template).clean(ARTICLE);
         assertThat(cleaned.verdicts().get(1).basis()).isEqualTo(Basis.TEMPLATE);
         assertThat(cleaned.verdicts().get(1).probability("spam")).isCloseTo(0.95, within(1e-9));
-        assertThat(cleaned.removed().get(0).reason()).isEqualTo("in 58 of 60 articles of this site");
+        assertThat(cleaned.removed().get(0).reason()).isEqualTo("in 58 of 60 articles");
         assertThat(CleaningResult.of(cleaned).template(1)).contains(template);
         assertThat(CleaningResult.of(cleaned).template(2)).isEmpty();
         Explanation explanation = ParagraphClassifier.builtIn()
