@@ -139,7 +139,7 @@ def paragraphs(sent: Any, answer: bytes) -> list[Paragraph]:
             row["text"],
             row["label"],
             row["probability"],
-            row["decision"] or "KEEP",  # a model without a label to remove makes no decision
+            row["decision"],
             start=index(row["start"]),
             end=index(row["end"]),
             reason=row["reason"],

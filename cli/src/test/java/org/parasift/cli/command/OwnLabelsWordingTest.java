@@ -43,21 +43,15 @@ class OwnLabelsWordingTest {
     }
 
     @Test
-    void aModelWithoutALabelToRemoveMakesNoDecisions() {
-        assertThat(with("junk", "classify", ARTICLE))
-                .startsWith("article,index,start,end,label,probability,decision,text,reason\n")
-                .containsPattern(",ok,0\\.\\d+,,")
-                .doesNotContain("KEEP");
-        assertThat(with("junk", "classify", ARTICLE, "--to=jsonl"))
-                .contains("\"decision\": null")
-                .doesNotContain("KEEP");
-        assertThat(with("junk", "classify", ARTICLE, "--to=jsonl", "--details")).doesNotContain("KEEP");
+    void aModelWithoutALabelToRemoveShowsNoDecisions() {
+        assertThat(with("junk", "classify", ARTICLE, "--to=text")).contains(" ok ").doesNotContain("KEEP");
+        assertThat(with("junk", "explain", ARTICLE)).contains("ok, probability").doesNotContain("KEEP");
     }
 
     @Test
     void aLabelToRemoveOrAPhraseRuleBringsDecisions() {
-        assertThat(with("junk", "classify", ARTICLE, "--drop-label=junk")).contains(",KEEP,", ",DROP,");
-        assertThat(with("junk", "classify", ARTICLE, "--drop", "newsletter")).contains(",KEEP,");
+        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop-label=junk")).contains("KEEP", "DROP");
+        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop", "newsletter")).contains("KEEP");
     }
 
     @Test

@@ -135,10 +135,6 @@ public final class CleaningResult extends CleanedArticle {
         return scoring;
     }
 
-    /** Returns whether a paragraph could have been removed, either for its label or by a phrase rule. */
-    public boolean canRemove() {
-        return !scoring.model().dropLabels().isEmpty() || !rules.phrases().isEmpty();
-    }
 
     private List<Cut> cutsInside(int paragraph) {
         List<Entry> own = segmentsByParagraph.get(paragraph);

@@ -38,12 +38,11 @@ public record DetailedRecords(String dropLabel) {
     /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
     public String predictions(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         Map<Paragraph, String> removalReasons = PredictionUnit.removalReasons(result);
-        boolean canRemove = CleaningResult.of(result).canRemove();
         List<JsonWriter> rows = new ArrayList<>();
         for (Row row : unit.rows(document, result)) {
             Verdict verdict = row.verdict();
             String reason = reason(row, removalReasons.getOrDefault(verdict.paragraph(), ""), result);
-            rows.add(PredictionRecords.object(row, unit, reason, canRemove)
+            rows.add(PredictionRecords.object(row, unit, reason)
                     .putJson("probabilities", object(verdict.probabilities())));
         }
         return JsonRecords.done(

@@ -22,7 +22,7 @@ import org.parasift.io.internal.write.JsonRecords;
  * @param format the output format
  * @param reasons whether the column of reasons precedes that of titles, as it does with phrase rules
  * @param coloured whether text output uses terminal colours
- * @param isCleaner false for a classifier that merely has a label {@code spam}; text output then omits the decisions
+ * @param isCleaner false if the model was allowed to remove text only to compute these predictions
  */
 public record PredictionRecords(PredictionFormat format, boolean reasons, boolean coloured, boolean isCleaner) {
     /** Replaces the label or decision of a record that cannot be read. */
@@ -66,9 +66,8 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String json(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
-        boolean canRemove = CleaningResult.of(result).canRemove();
         List<JsonWriter> rows = unit.rows(document, result).stream()
-                .map(row -> object(row, unit, row.reason(), canRemove))
+                .map(row -> object(row, unit, row.reason()))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);
         return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
@@ -84,7 +83,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     /** Formats a prediction as JSON, omitting an empty reason. */
-    static JsonWriter object(Row row, PredictionUnit unit, String reason, boolean canRemove) {
+    static JsonWriter object(Row row, PredictionUnit unit, String reason) {
         Verdict verdict = row.verdict();
         JsonWriter object = new JsonWriter().put("index", verdict.paragraph().index());
         if (unit == PredictionUnit.SEGMENT) {
@@ -93,15 +92,14 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         object.put("start", verdict.paragraph().start())
                 .put("end", verdict.paragraph().end())
                 .put("label", verdict.label())
-                .putJson("probability", NumberFormats.probability(verdict.probability()));
-        row.decision(canRemove)
-                .ifPresentOrElse(decision -> object.put("decision", decision), () -> object.putJson("decision", "null"));
+                .putJson("probability", NumberFormats.probability(verdict.probability()))
+                .put("decision", verdict.decision().toString());
         return (reason.isEmpty() ? object : object.put("reason", reason)).put("text", row.text());
     }
 
     /** A model that removes nothing has no decisions to show, unless phrase rules make some. */
     private boolean hasDecisions(CleanedArticle result) {
-        return reasons || (isCleaner && CleaningResult.of(result).canRemove());
+        return reasons || (isCleaner && CleaningResult.of(result).scoring().model().isCleaner());
     }
 
     private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit, boolean hasDecisions) {

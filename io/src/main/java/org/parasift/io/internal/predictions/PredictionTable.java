@@ -1,5 +1,4 @@
 package org.parasift.io.internal.predictions;
-import org.parasift.classify.internal.cleaning.CleaningResult;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,6 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
 
     String rows(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
-        boolean canRemove = CleaningResult.of(result).canRemove();
         String title = titles ? title(document) : "";
         for (Row row : titles ? unit.rows(document, result) : unit.rowsWithHeadline(document, result)) {
             Verdict verdict = row.verdict();
@@ -46,7 +44,7 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
                     verdict.paragraph().end(),
                     verdict.label(),
                     NumberFormats.probability(verdict.probability()),
-                    row.decision(canRemove).orElse(""),
+                    verdict.decision(),
                     row.text());
             lines.append(row(unit, values, row.reason(), title));
         }

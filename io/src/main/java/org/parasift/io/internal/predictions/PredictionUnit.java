@@ -1,6 +1,4 @@
 package org.parasift.io.internal.predictions;
-import org.parasift.classify.Decision;
-import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +29,7 @@ public enum PredictionUnit {
      * @param segment the zero-based position within its paragraph
      * @param reason why the decision does not follow from the thresholds, or an empty string
      */
-    record Row(String text, Verdict verdict, int segment, String reason) {
-        /** Returns the decision to write. There is none if the text stays because nothing {@code canBeRemoved}. */
-        Optional<String> decision(boolean canBeRemoved) {
-            return canBeRemoved || verdict.decision() != Decision.KEEP
-                    ? Optional.of(verdict.decision().toString())
-                    : Optional.empty();
-        }
-    }
+    record Row(String text, Verdict verdict, int segment, String reason) {}
 
     PredictionUnit(String field) {
         this.field = field;
