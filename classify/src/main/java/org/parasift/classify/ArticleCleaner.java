@@ -3,7 +3,6 @@ package org.parasift.classify;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -171,13 +170,13 @@ public final class ArticleCleaner {
 
     /**
      * Exempts articles from the topic filter by their {@linkplain Article#id() id}. Their boilerplate is still removed.
+     * An id exempts every article that has it. So does its qualified form from a report, such as {@code 17#june:3}.
      *
-     * @param ids the ids to add, which must match exactly
+     * @param ids the ids to add
      * @return a cleaner with the additional exemptions
      */
     public ArticleCleaner keepIds(Collection<String> ids) {
-        Set<String> copy = Set.copyOf(ids);
-        return keepArticlesIf(article -> ArticleIds.selecting(article.id()).anyMatch(copy::contains));
+        return keepArticlesIf(ArticleIds.listedIn(ids));
     }
 
     /**
@@ -205,7 +204,7 @@ public final class ArticleCleaner {
     /**
      * Removes whole articles as off-topic by any condition. This overrides the model and every other option, including
      * {@link #keep} and the exemptions. Their {@linkplain CleanedArticle#topic() topic} is {@link Topic.Status#OFF_TOPIC},
-     * with the model's own probability.
+     * with the model's own probability. A test of the id removes every article that has it, so make sure that ids differ.
      *
      * @param condition a thread-safe test
      * @return a cleaner that also removes these articles

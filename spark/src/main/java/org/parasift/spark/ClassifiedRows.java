@@ -54,7 +54,7 @@ final class ClassifiedRows {
             report.fail(wrong);
             results = RowClassifier.failed(wrong);
         }
-        values[0] = document.id();
+        values[0] = document.ownId();
         System.arraycopy(others, 0, values, 2, others.length);
         System.arraycopy(results, 0, values, 2 + others.length, results.length);
         return RowFactory.create(values);

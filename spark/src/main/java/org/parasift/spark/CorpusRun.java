@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.apache.hadoop.mapreduce.lib.input.LineRecordReader;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.JavaSparkContext;
-import org.apache.spark.api.java.function.FilterFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.DataFrameWriter;
@@ -95,6 +94,8 @@ final class CorpusRun {
         List<Slice> slices = Slice.of(files, size, cuts);
         ParquetCorpus tables =
                 parquet && hasSeparateTexts() ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
+        // This comes before the plan, so that a refused run leaves the folder empty for the corrected one.
+        List<String> listed = listedIds(slices, tables);
         String[] plan = plan(command, slices, tables);
         if (rejects != null && !rejects.isComplete(command)) {
             rejects.requireSame(command, rejects.plan().isEmpty() ? command : rejects.plan());
@@ -116,9 +117,9 @@ final class CorpusRun {
             all.notices.addAll(tables.notices());
         }
         Batches.run(batches, many, context::defaultParallelism).forEach(all::add);
-        all.skipped = rejects == null ? 0 : written(rejects, "value", source()).count();
+        all.skipped = rejects == null ? 0 : written(rejects);
         verify(all.records - all.skipped);
-        all.rescuedIds.addAll(rescuedIds(columns));
+        all.rescuedIds.addAll(listed);
         if (rejects != null) {
             rejects.complete(command);
         }
@@ -139,31 +140,30 @@ final class CorpusRun {
                         .first();
     }
 
-    /** Finds the ids from {@code --keep-ids} and {@code --drop-ids} in the output, which includes the batches of an interrupted run. */
-    private List<String> rescuedIds(StructType columns) {
+    /** Returns the ids from {@code --keep-ids} and {@code --drop-ids} that the corpus has. */
+    private List<String> listedIds(List<Slice> slices, @Nullable ParquetCorpus tables) throws IOException {
         Rescue rescue = model.value().rescue();
         if (!rescue.hasIds()) {
             return List.of();
         }
-        String id = RowClassifier.besides(withoutReplaced(columns)).fieldNames()[0];
-        Dataset<String> ids = written(output, id, format);
-        return (rejects == null ? ids : ids.union(written(rejects, id, format)))
-                .filter((FilterFunction<String>) rescue::lists)
-                .distinct()
-                .collectAsList();
+        List<ListedRecords.Match> matches = tables != null
+                ? tables.reading(() -> ListedRecords.find(tables.scan(slices, tables.columns()), model))
+                : ListedRecords.find(scan(slices), model);
+        ListedRecords.requireOneRecordPerDrop(matches, rescue);
+        return matches.stream().map(ListedRecords.Match::id).toList();
     }
 
-    /** Reads one string column of the files in a folder. */
-    private Dataset<String> written(CorpusOutput folder, String column, String source) {
+    /** Counts the records in a folder. */
+    private long written(CorpusOutput folder) {
         return spark.read()
-                .schema(new StructType().add(column, DataTypes.StringType))
-                .format(source)
+                .schema(new StructType().add("value", DataTypes.StringType))
+                .format(source())
                 .load(folder.pattern())
-                .as(Encoders.STRING());
+                .count();
     }
 
     private void verify(long expected) throws IOException {
-        long found = written(output, "value", source()).count();
+        long found = written(output);
         if (found != expected) {
             throw new IOException(output + ": " + found + " records in the output (expected " + expected
                     + "); nothing was deleted. Check the output committer and run again into a new folder");

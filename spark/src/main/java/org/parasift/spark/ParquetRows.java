@@ -35,6 +35,7 @@ import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.NestedText;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.io.internal.record.TableRow;
@@ -148,9 +149,10 @@ final class ParquetRows implements Serializable {
             WrittenText texts = new WrittenText(markup.configure(recordOptions()), output.report.notices);
             NestedText nested = new NestedText(recordOptions());
             FieldBinding binding = binding();
+            IdQualifier ids = model.value().rescue().qualifier();
             Map<String, TextCheck> checks = new TreeMap<>();
             Function<Row, Row> convert = row -> {
-                InputDocument document = document(row, texts, markup, nested, binding);
+                InputDocument document = document(row, texts, markup, nested, binding, ids);
                 if (document instanceof InputDocument.Text && !isNested) {
                     Map<Field, String> values = Map.of(Field.TEXT, cells(row).apply(binding.text(cells(row))));
                     binding.check(values, Map.of(), cells(row))
@@ -169,14 +171,15 @@ final class ParquetRows implements Serializable {
     }
 
     /** Returns the rows that a mapper derives from the articles. */
-    Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.Mapper mapper) {
+    Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.RecordMapper mapper) {
         MapPartitionsFunction<Row, Row> map = rows -> {
             FieldMarkup markup = new FieldMarkup(options.markdown());
             WrittenText texts = new WrittenText(markup.configure(recordOptions()), new Notices());
             NestedText nested = new NestedText(recordOptions());
             FieldBinding binding = binding();
+            IdQualifier ids = mapper.qualifier();
             return mapper.rowsOfRecords(
-                    SliceReader.stream(rows).map(row -> document(row, texts, markup, nested, binding)));
+                    SliceReader.stream(rows).map(row -> document(row, texts, markup, nested, binding, ids)));
         };
         return table.mapPartitions(map, Encoders.row(schema));
     }
@@ -232,25 +235,32 @@ final class ParquetRows implements Serializable {
     }
 
     private InputDocument document(
-            Row row, WrittenText texts, FieldMarkup markup, NestedText nested, FieldBinding binding) {
+            Row row, WrittenText texts, FieldMarkup markup, NestedText nested, FieldBinding binding, IdQualifier ids) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
         int column = isNested ? text : binding.text(cells(row));
         Optional<String> response = binding.error(column, cells(row));
+        NestedText.Found found;
         if (response.isPresent()) {
-            return new InputDocument.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + response.get());
+            found = new NestedText.Found(ownId(row), "", response.get());
+        } else {
+            found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
         }
-        NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
-        String name = found.id().orElseGet(() -> idOf(file) + ":" + line);
+        String position = idOf(file) + ":" + line;
+        String folder = file.substring(0, file.lastIndexOf('/') + 1);
+        Origin plain = new Origin(file, folder, Format.PARQUET, false, "");
+        Origin named = found.id()
+                .flatMap(own -> ids.qualify(own, position, folder))
+                .map(plain::withQualifiedId)
+                .orElse(plain);
+        String name = named.qualifiedIdOr(found.id().orElse(position));
         String value = found.text();
         String wrong = error(row, found);
         if (!wrong.isEmpty()) {
-            return new InputDocument.Failed(name, where + ": " + wrong);
+            return new InputDocument.Failed(name, where + ": " + wrong, named);
         }
-        String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        Origin origin =
-                new Origin(file, folder, Format.PARQUET, false, "").withRecord(members(row, column, nested.path()));
+        Origin origin = named.withRecord(members(row, column, nested.path()));
         String text = texts.of(value, line);
         if (ParagraphSplitter.trim(text).isEmpty()) {
             return new InputDocument.Text(name, ParagraphSplitter.split(name, text), origin);

@@ -27,7 +27,8 @@ final class RecordRows {
     static FlatMapFunction<Slice, Row> classified(
             SliceReader reader, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         return slice -> {
-            InputDocuments documents = reader.records(slice);
+            InputDocuments documents =
+                    reader.records(slice).qualifyingIds(model.value().rescue().qualifier(), _ -> false);
             ClassifiedRows rows = new ClassifiedRows(model, reports);
             return rows.of(documents, document -> rows.row(document, new Object[] {members(document)}), () -> {
                 rows.report.notices.addAll(documents.notices());
@@ -36,9 +37,10 @@ final class RecordRows {
         };
     }
 
-    /** Yields the rows that a mapper derives from a slice's articles. */
-    static FlatMapFunction<Slice, Row> mapped(SliceReader reader, ArticleScan.Mapper mapper) {
-        return slice -> mapper.rowsOfRecords(SliceReader.stream(reader.records(slice)));
+    /** Yields the rows that a mapper derives from a slice's records. */
+    static FlatMapFunction<Slice, Row> mapped(SliceReader reader, ArticleScan.RecordMapper mapper) {
+        return slice -> mapper.rowsOfRecords(
+                SliceReader.stream(reader.records(slice).qualifyingIds(mapper.qualifier(), _ -> false)));
     }
 
     /** Returns the JSON objects for schema inference. A table yields only its first row, since all values are strings. */

@@ -20,7 +20,7 @@ final class TaskReport implements Serializable {
     final SiteMatches sites = new SiteMatches();
     final OutcomeCounts outcomes = new OutcomeCounts();
 
-    /** The ids from {@code --keep-ids} and {@code --drop-ids} that are in the output. Only the driver sets this and {@link #skipped}. */
+    /** The ids from {@code --keep-ids} and {@code --drop-ids} that are in the corpus. Only the driver sets this and {@link #skipped}. */
     final ArrayList<String> rescuedIds = new ArrayList<>();
 
     long skipped;

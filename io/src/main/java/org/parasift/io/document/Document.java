@@ -17,7 +17,7 @@ import org.parasift.text.Article;
  * }</pre>
  */
 public sealed interface Document {
-    /** {@return the record's name in every output} */
+    /** {@return the record's name in every output; an id from the input is not changed, even if other records have it too} */
     String id();
 
     /** An article with its record's metadata. */

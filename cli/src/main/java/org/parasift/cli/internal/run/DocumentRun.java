@@ -94,7 +94,7 @@ public final class DocumentRun {
         this.console = console;
         this.input = input;
         this.readings = InputReadings.streaming(console, input);
-        this.listedIds = new ListedIds(rescue);
+        this.listedIds = new ListedIds(rescue, console);
         this.files = files;
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
     }
@@ -143,7 +143,7 @@ public final class DocumentRun {
             sink.end(reader);
             hasUnreadRest = reader.notices().hasUnreadRest();
             console.tell(reader.notices(), reader.replaced());
-            listedIds.warn(console);
+            listedIds.warn();
         }
         return exitCode(hasUnreadRest || (failed > 0 && !input.lenient()), failed == records, files);
     }

@@ -18,45 +18,68 @@ final class ListedIds {
     private static final int MAX_SHOWN = 5;
 
     private final Rescue rescue;
+    private final Console console;
     private final Set<String> found = new HashSet<>();
 
-    /** For each id to drop that several records have, the first few of their qualified ids. */
+    /** For each id to drop that no record has kept because several have it, the first few of their qualified ids. */
     private final Map<String, List<String>> shared = new LinkedHashMap<>();
 
-    ListedIds(Rescue rescue) {
+    /** The ids that have dropped a record, and then proved to be those of others too. */
+    private final Set<String> repeated = new HashSet<>();
+
+    ListedIds(Rescue rescue, Console console) {
         this.rescue = rescue;
+        this.console = console;
     }
 
     void add(InputDocument document) {
-        if (rescue.lists(document.id())) {
-            found.add(document.id());
-        }
         String own = document.ownId();
-        if (!own.equals(document.id()) && rescue.drops(own)) {
+        if (found.contains(own) && rescue.drops(own)) {
+            warnOfRepeat(
+                    own,
+                    own.equals(document.id())
+                            ? "more than one"
+                            : "only the first, and not " + MalformedDataException.quote(document.id()));
+        } else if (!own.equals(document.id()) && rescue.drops(own)) {
             List<String> qualified = shared.computeIfAbsent(own, _ -> new ArrayList<>());
             if (qualified.size() <= MAX_SHOWN) {
                 qualified.add(document.id());
             }
         }
+        if (rescue.lists(document.id())) {
+            found.add(document.id());
+            List<String> earlier = shared.remove(document.id());
+            if (earlier != null) {
+                warnOfRepeat(document.id(), "only the file of that name, and not " + RescueOptions.quoteFirst(earlier));
+            }
+        }
     }
 
-    void warn(Console console) {
+    /** A pipe cannot be read in advance, and it may fail or never end, so this does not wait for the end of the run. */
+    private void warnOfRepeat(String own, String dropped) {
+        if (repeated.add(own)) {
+            console.complain(describe(own, dropped + "; check that this was meant"));
+        }
+    }
+
+    void warn() {
         Set<String> matched = new HashSet<>(found);
         matched.addAll(shared.keySet());
         RescueOptions.tellUnmatched(rescue, console, matched);
-        shared.keySet().stream().limit(MAX_SHOWN).map(this::describe).forEach(console::complain);
+        shared.keySet().stream().limit(MAX_SHOWN).map(this::describeNoDrop).forEach(console::complain);
         if (shared.size() > MAX_SHOWN) {
             console.complain(
                     "--drop-ids: the same holds for " + NumberFormats.count(shared.size() - MAX_SHOWN, "other id"));
         }
     }
 
-    /** The first record from a pipe keeps its id. */
-    private String describe(String id) {
-        String result = found.contains(id)
-                ? "dropped only the first, because a pipe cannot be read in advance; the others are "
-                : "dropped none; list any of these instead: ";
-        return "--drop-ids: several records have the id " + MalformedDataException.quote(id) + ", so it " + result
-                + RescueOptions.quoteFirst(shared.getOrDefault(id, List.of()));
+    private String describeNoDrop(String id) {
+        return describe(
+                id, "none; list any of these instead: " + RescueOptions.quoteFirst(shared.getOrDefault(id, List.of())));
+    }
+
+    private static String describe(String id, String dropped) {
+        return "--drop-ids: several records have the id " + MalformedDataException.quote(id) + ", so it dropped "
+                + dropped;
     }
 }

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.internal.json.JsonSyntax;
+import org.parasift.text.ParagraphSplitter;
 
 /** Records with the same value in their id column get ids that differ, and keep that value. */
 class SharedIdsTest {
@@ -80,6 +82,14 @@ class SharedIdsTest {
     }
 
     @Test
+    void theLibraryKeepsEveryArticleThatAQualifiedIdMayName() {
+        ArticleCleaner cleaner = ArticleCleaner.builtIn().keepIds(List.of("a#twice:2", "7#rows:41"));
+        assertThat(List.of("a", "7#row41", "b", "a#twice:3"))
+                .filteredOn(id -> !cleaner.clean(ParagraphSplitter.split(id, FOOTBALL)).isDroppedAsOffTopic())
+                .containsExactly("a", "7#row41");
+    }
+
+    @Test
     void theFirstRecordFromAPipeKeepsItsId() throws IOException {
         Run run = Run.in(root, line("a", TALKS).repeat(2), "clean", "-", "--drop-ids", write("ids", "a#-:2"));
         assertThat(values(run.out(), "/parasift/id")).containsExactly("a", "a#-:2");
@@ -87,9 +97,20 @@ class SharedIdsTest {
     }
 
     @Test
+    void aSharedIdThatDropsTheFirstRecordFromAPipeIsReportedEvenIfTheRunFails() throws IOException {
+        String input = line("a", TALKS).repeat(3) + "{broken\n";
+        Run run = Run.in(root, input, "clean", "-", "--strict", "--drop-ids", write("ids", "a"));
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).containsOnlyOnce("the id 'a', so it dropped only the first, and not 'a#-:2'");
+    }
+
+    @Test
     void anIdThatIsAlsoTheNameOfAFileIsQualified() throws IOException {
         Run run = clean(june, write("2.txt", TALKS), "--to=jsonl", "--drop-ids", write("ids", "2#june:2"));
         assertThat(values(run.out(), "/parasift/id")).containsExactly("1", "2#june:2", "2");
+        assertThat(clean(june, root.resolve("2.txt"), "--to=jsonl", "--drop-ids", write("ids", "2"))
+                        .err())
+                .contains("the id '2', so it dropped only the file of that name, and not '2#june:2'");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * a list that has it drops no article by mistake. Otherwise the first one keeps it, because the others are not yet known. Not
  * thread-safe.
  */
-public final class UniqueIds {
+public final class UniqueIds implements IdQualifier {
     /** The number of different ids that a reading remembers, which bounds the memory for an endless stream. */
     private static final int CAPACITY =
             (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / IdSet.BYTES_PER_ID);
@@ -36,13 +36,8 @@ public final class UniqueIds {
         this.capacity = capacity;
     }
 
-    /**
-     * Adds the next record, and returns its qualified id if it needs one.
-     *
-     * @param position the id that the record would have without one of its own
-     * @param folder the subfolder of the record's file
-     */
-    public Optional<QualifiedId> add(String own, String position, String folder) {
+    @Override
+    public Optional<QualifiedId> qualify(String own, String position, String folder) {
         if (shared.contains(own)) {
             return Optional.of(new QualifiedId(own, position, inFolders.add(folder + '\0' + own)));
         }

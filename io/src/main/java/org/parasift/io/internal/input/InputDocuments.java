@@ -32,7 +32,7 @@ import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.ReadProgress;
-import org.parasift.io.internal.ids.UniqueIds;
+import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
@@ -70,7 +70,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private final Notices notices;
     private final List<String> localNames;
     private @Nullable ColumnSelector columns;
-    private @Nullable UniqueIds uniqueIds;
+    private IdQualifier qualifier = IdQualifier.NONE;
     private Predicate<String> keepsIds = _ -> false;
     private TextCheck texts = new TextCheck();
 
@@ -233,9 +233,9 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     }
 
     /** Gives a unique id to each record whose own id other records have too, except in the selected files. */
-    public InputDocuments qualifyingIds(UniqueIds unique, Predicate<String> except) {
+    public InputDocuments qualifyingIds(IdQualifier ids, Predicate<String> except) {
         keepsIds = except;
-        uniqueIds = unique;
+        qualifier = ids;
         return this;
     }
 
@@ -297,8 +297,8 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             if (reader == null) {
                 source = sources.remove();
                 reader = openFile();
-                if (uniqueIds != null && !keepsIds.test(source.name())) {
-                    reader.qualifyIds(uniqueIds, source.folder());
+                if (!keepsIds.test(source.name())) {
+                    reader.qualifyIds(qualifier, source.folder());
                 }
             }
             InputDocument next = reader.next();

@@ -13,7 +13,7 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
-import org.parasift.io.internal.ids.UniqueIds;
+import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.markup.MarkupSource;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -34,9 +34,7 @@ public abstract class DocumentReader implements Closeable {
     final TextDecoder decoder;
     private final Closeable source;
 
-    /** Null if every record keeps its own id. */
-    private @Nullable UniqueIds ids;
-
+    private IdQualifier ids = IdQualifier.NONE;
     private String subfolder = "";
 
     /** Creates a reader that closes {@code source} at the end; {@code name} is the file name. */
@@ -52,7 +50,7 @@ public abstract class DocumentReader implements Closeable {
     public abstract @Nullable InputDocument next() throws IOException;
 
     /** Qualifies the ids that other records of the run have too. Call this before reading. */
-    public void qualifyIds(UniqueIds run, String folderOfFile) {
+    public void qualifyIds(IdQualifier run, String folderOfFile) {
         ids = run;
         subfolder = folderOfFile;
     }
@@ -63,9 +61,9 @@ public abstract class DocumentReader implements Closeable {
      * @param position the id that the record would have without one of its own
      */
     final Origin identified(Origin origin, String own, String position) {
-        return ids == null
-                ? origin
-                : ids.add(own, position, subfolder).map(origin::withQualifiedId).orElse(origin);
+        return ids.qualify(own, position, subfolder)
+                .map(origin::withQualifiedId)
+                .orElse(origin);
     }
 
     /** Returns the origin of an article in this file that is not a JSON object. */

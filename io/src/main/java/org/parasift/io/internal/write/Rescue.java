@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.internal.text.export.ArticleIds;
+import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.record.JsonObject;
 
@@ -75,6 +76,17 @@ public final class Rescue implements Serializable {
         return keeps(id) || drops(id);
     }
 
+    /** Returns whether an id file has this qualified id itself, as opposed to the id that the record shares. */
+    public boolean names(QualifiedId qualified) {
+        String id = qualified.id();
+        return spellings(id).anyMatch(ids::contains) || exactSpellings(id).anyMatch(droppedIds::contains);
+    }
+
+    /** Qualifies the ids that the id files have in that form, without knowing which ids repeat. */
+    public IdQualifier qualifier() {
+        return hasIds() ? IdQualifier.selecting(this::names) : IdQualifier.NONE;
+    }
+
     private boolean keeps(String id) {
         return !ids.isEmpty() && selectors(id).anyMatch(ids::contains);
     }
@@ -100,7 +112,7 @@ public final class Rescue implements Serializable {
 
     /** Returns the lines that keep an id. An id that several records have keeps them all. */
     private static Stream<String> selectors(String id) {
-        return Stream.concat(ArticleIds.selecting(id), Stream.of(QualifiedId.withoutQualifier(id)))
+        return Stream.concat(ArticleIds.selecting(id), Stream.of(ArticleIds.withoutQualifier(id)))
                 .distinct()
                 .flatMap(Rescue::spellings);
     }

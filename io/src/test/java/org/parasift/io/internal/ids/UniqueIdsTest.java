@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.text.export.ArticleIds;
 
 class UniqueIdsTest {
     @Test
@@ -35,10 +36,10 @@ class UniqueIdsTest {
     @Test
     void theQualifierIsFoundEvenIfTheIdAndTheFileHaveItsSign() {
         String id = new QualifiedId("https://example.org/#top", "issue#4:7", false).id();
-        assertThat(QualifiedId.withoutQualifier(id)).isEqualTo("https://example.org/#top");
+        assertThat(ArticleIds.withoutQualifier(id)).isEqualTo("https://example.org/#top");
     }
 
     private static boolean isQualified(UniqueIds ids, String id) {
-        return ids.add(id, "news:1", "").isPresent();
+        return ids.qualify(id, "news:1", "").isPresent();
     }
 }

@@ -1,9 +1,14 @@
 package org.parasift.classify.internal.text.export;
 
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.text.Article;
 
 /**
  * Keeps stored lists of ids valid for articles that had a shorter id: before their file was split as a press export, or before
@@ -22,7 +27,15 @@ public final class ArticleIds {
             "(?i)(\\.(te?xt|md|markdown|[ct]sv|tab|jsonl?|ndjson|jl"
                     + "|[mx]?html?|[mx]ht|eml|w?arc|wet|xml|tei|nitf|rss|atom|xls[xm]|parquet))?(\\.(gz|zst|xz|br))?(?=(:\\d+)?$)");
 
+    /** What tells records with the same id apart: the position, or the first row of a further article of paragraph rows. */
+    private static final Pattern QUALIFIER = Pattern.compile("(#row\\d+)?(#[^#]*:\\d+)?$");
+
     private ArticleIds() {}
+
+    /** Returns {@code 17} for {@code 17#july:3}. What looks like a qualifier may also be part of a user's own id. */
+    public static String withoutQualifier(String id) {
+        return id.indexOf('#') < 0 ? id : QUALIFIER.matcher(id).replaceFirst("");
+    }
 
     /**
      * Returns the ids that select an article: its own, and the shorter ones that it may have had. {@code may/a.docx:1} is also
@@ -35,6 +48,19 @@ public final class ArticleIds {
             return own;
         }
         return Stream.concat(own, Stream.of(file.group("word") == null ? file.group("page") : file.group("word")));
+    }
+
+    /** Returns a test for the articles that a list selects. Their ids are not qualified, although those in the list may be. */
+    public static Predicate<Article> listedIn(Collection<String> ids) {
+        Set<String> listed = ids.stream()
+                .flatMap(id -> Stream.of(id, withoutQualifier(id)))
+                .collect(Collectors.toUnmodifiableSet());
+        return article -> Stream.concat(selecting(article.id()), Stream.of(withoutRow(article.id())))
+                .anyMatch(listed::contains);
+    }
+
+    private static String withoutRow(String id) {
+        return id.contains("#row") ? withoutQualifier(id) : id;
     }
 
     private static Stream<String> shorterPaths(String id) {
