@@ -260,6 +260,9 @@ class InputWithEditsTest {
         assertThat(clean(write("a.jsonl", "{'text': 'Talks;=1+1'}"), "--to", "csv")
                         .out())
                 .isEqualTo("text\n\"Talks;=1+1\"\n");
+        assertThat(Run.in(root, "", "classify", root.resolve("a.jsonl"), "--to", "csv")
+                        .out())
+                .contains(",\"Talks;=1+1\",");
     }
 
     @Test

@@ -2,17 +2,15 @@ package org.parasift.io.internal.predictions;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.PredictionUnit.Row;
-import org.parasift.io.internal.record.RowExcerpt;
-import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.io.internal.write.TableLines;
 
 /**
  * Formats predictions as CSV or TSV. Immutable.
@@ -87,10 +85,11 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
     }
 
     private String line(List<?> values) {
-        return format == PredictionFormat.TSV
-                ? values.stream()
-                        .map(value -> RowExcerpt.quote(FormulaEscape.escape(value.toString()), '\t'))
-                        .collect(Collectors.joining("\t", "", "\n"))
-                : Csv.line(values.toArray());
+        if (format != PredictionFormat.TSV) {
+            return Csv.line(values.toArray());
+        }
+        StringBuilder line = new StringBuilder();
+        new TableLines('\t').append(line, values.toArray());
+        return line.toString();
     }
 }

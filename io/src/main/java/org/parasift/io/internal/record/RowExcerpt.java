@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.stream.TextDecoder;
 
 /** A row as it appears in a CSV or TSV file, with the lines between the previous row and this one. Immutable. */
@@ -175,19 +176,7 @@ public final class RowExcerpt {
                 || value.indexOf('"') >= 0
                 || value.indexOf('\n') >= 0
                 || value.indexOf('\r') >= 0
-                || (separator != '\t' && hidesFormula(value));
-    }
-
-    /** Returns whether a spreadsheet that splits at another separator would find a formula, as in {@code Talks;=1+1}. */
-    private static boolean hidesFormula(String value) {
-        for (char other : new char[] {';', ',', '\t'}) {
-            for (int at = value.indexOf(other); at >= 0 && at + 1 < value.length(); at = value.indexOf(other, at + 1)) {
-                if ("=+-@".indexOf(value.charAt(at + 1)) >= 0) {
-                    return true;
-                }
-            }
-        }
-        return false;
+                || (separator != '\t' && FormulaEscape.hidesFormula(value));
     }
 
     @Override

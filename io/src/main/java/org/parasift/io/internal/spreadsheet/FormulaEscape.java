@@ -46,6 +46,18 @@ public final class FormulaEscape {
         return hasSign(cell, 0) && !HARMLESS.matcher(cell).matches();
     }
 
+    /** Returns whether a spreadsheet that splits at another separator would find a formula, as in {@code Talks;=1+1}. */
+    public static boolean hidesFormula(String value) {
+        for (char other : new char[] {';', ',', '\t'}) {
+            for (int at = value.indexOf(other); at >= 0 && at + 1 < value.length(); at = value.indexOf(other, at + 1)) {
+                if ("=+-@".indexOf(value.charAt(at + 1)) >= 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private static boolean isEscaped(String cell) {
         int apostrophes = 0;
         while (cell.startsWith("'", apostrophes)) {

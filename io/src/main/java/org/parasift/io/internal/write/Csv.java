@@ -4,14 +4,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /** Writes RFC 4180 CSV with line feeds, quoting values where required and {@linkplain FormulaEscape escaping formulas}. */
 public final class Csv {
     private static final CSVFormat FORMAT =
             CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();
+    private static final CSVFormat QUOTED =
+            FORMAT.builder().setQuoteMode(QuoteMode.ALL).get();
 
     private Csv() {}
 
@@ -23,11 +25,11 @@ public final class Csv {
     public static String line(Object... values) {
         StringBuilder line = new StringBuilder();
         try {
-            FORMAT.printRecord(
-                    line,
-                    Stream.of(values)
-                            .map(value -> FormulaEscape.escape(value.toString()))
-                            .toArray());
+            for (int i = 0; i < values.length; i++) {
+                String cell = FormulaEscape.escape(values[i].toString());
+                (FormulaEscape.hidesFormula(cell) ? QUOTED : FORMAT).print(cell, line, i == 0);
+            }
+            FORMAT.println(line);
         } catch (IOException e) {
             throw new UncheckedIOException("a StringBuilder takes everything", e);
         }
