@@ -19,7 +19,7 @@ public final class ArticleSample {
     private final List<Numbered> drawn = new ArrayList<>();
     private long seen;
 
-    private record Numbered(long number, Labelling.Source source) {}
+    private record Numbered(long number, InputDocument.Text document) {}
 
     /** Creates a sample whose articles get their sites from a function. */
     public ArticleSample(int limit, Function<InputDocument.Text, String> site) {
@@ -30,7 +30,7 @@ public final class ArticleSample {
     public void add(InputDocument.Text document) {
         long place = seen < limit ? seen : random.nextLong(seen + 1);
         if (place < limit) {
-            Numbered one = new Numbered(seen, source(document));
+            Numbered one = new Numbered(seen, document);
             if (place < drawn.size()) {
                 drawn.set((int) place, one);
             } else {
@@ -44,29 +44,34 @@ public final class ArticleSample {
         return seen;
     }
 
+    /** Returns the sampled records in input order. */
+    public List<InputDocument.Text> documents() {
+        return drawn.stream()
+                .sorted(Comparator.comparingLong(Numbered::number))
+                .map(Numbered::document)
+                .toList();
+    }
+
     /** Returns the sample in input order. Identical copies are merged, and other duplicate IDs are numbered. */
     public Collection<Labelling.Source> sources() {
-        drawn.sort(Comparator.comparingLong(Numbered::number));
         Map<String, Labelling.Source> named = new LinkedHashMap<>();
-        for (Numbered one : drawn) {
-            Article article = one.source.article();
-            String name = article.id();
+        for (InputDocument.Text document : documents()) {
+            Article article = document.article();
+            String name = name(document);
             for (int copy = 2; named.containsKey(name); copy++) {
                 if (named.get(name).article().text().equals(article.text())) {
                     break;
                 }
-                name = article.id() + " (" + copy + ")";
+                name = name(document) + " (" + copy + ")";
             }
             Article unique = new Article(name, article.text(), article.paragraphs());
-            named.putIfAbsent(name, new Labelling.Source(unique, one.source.site(), one.source.title()));
+            named.putIfAbsent(name, new Labelling.Source(unique, site.apply(document), document.title()));
         }
         return named.values();
     }
 
-    private Labelling.Source source(InputDocument.Text document) {
-        Article own = document.article();
-        String name = document.origin().folder() + document.id();
-        return new Labelling.Source(
-                new Article(name, own.text(), own.paragraphs()), site.apply(document), document.title());
+    /** Returns the name of a record on the page. */
+    static String name(InputDocument.Text document) {
+        return document.origin().folder() + document.id();
     }
 }

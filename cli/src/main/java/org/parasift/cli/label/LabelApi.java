@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -18,18 +17,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Decision;
-import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.adapt.DecisionChange;
 import org.parasift.train.internal.eval.PairedComparison;
-import org.parasift.train.internal.finetune.FineTuner;
-import org.parasift.train.internal.tuning.AdaptationEffect;
-import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicSetting;
 
@@ -38,26 +31,16 @@ import org.parasift.train.internal.tuning.TopicSetting;
  * Thread-safe.
  */
 public final class LabelApi implements AutoCloseable {
-    /** Saves the adapted model. */
-    public interface Output {
-        /** Writes the model. The message of an exception is shown on the page. */
-        void write(Model model) throws IOException;
-    }
-
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> KINDS =
             List.of("teaser", "blurb", "repeat", "byline", "promo", "furniture", "off-topic");
     private static final String SPAM = "spam";
     private static final String ON_TOPIC = "on-topic";
 
-    private static final int SHOWN_CHANGES = 40;
-
     private final Labelling labelling;
     private final SiteTraining training;
     private final Path file;
-    private final Path model;
-    private final Output output;
-    private final String command;
+    private final ModelSaving saving;
     private final boolean blind;
     private final Set<Integer> skipped = new HashSet<>();
     private final CountDownLatch end = new CountDownLatch(1);
@@ -66,26 +49,15 @@ public final class LabelApi implements AutoCloseable {
      * Creates the API and starts training on any existing labels in the background.
      *
      * @param file the label file
-     * @param command the command that cleans the input with the adapted model
-     * @param model the file that {@code output} writes
      * @param blind whether to show the articles in random order and without suggestions, for labelling a test set
      */
-    public LabelApi(
-            Labelling labelling,
-            ParagraphClassifier classifier,
-            Path file,
-            String command,
-            Path model,
-            Output output,
-            boolean blind)
+    public LabelApi(Labelling labelling, ParagraphClassifier classifier, Path file, ModelSaving saving, boolean blind)
             throws IOException {
         this.blind = blind;
         this.labelling = labelling;
-        this.training = new SiteTraining(classifier, labelling.articles(), Set.copyOf(labelling.labelled()));
+        this.training = new SiteTraining(classifier, labelling.inputs(), Set.copyOf(labelling.labelled()));
         this.file = file;
-        this.command = command;
-        this.model = model;
-        this.output = output;
+        this.saving = saving;
         teach();
     }
 
@@ -111,7 +83,7 @@ public final class LabelApi implements AutoCloseable {
             case "off-topic" -> offTopic(request);
             case "finish" -> finish(request);
             case "undo" -> undo();
-            case "try" -> saveModel(request.path("anyway").asBoolean());
+            case "try" -> saving.save(training.await(), labelling, request).set("state", state());
             case "end" -> {
                 end.countDown();
                 yield state();
@@ -168,9 +140,15 @@ public final class LabelApi implements AutoCloseable {
                 .put("title", labelling.title(number))
                 .put("blind", blind);
         ArrayNode paragraphs = answer.putArray("paragraphs");
-        rows.forEach(row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
+        for (Example row : rows) {
+            ObjectNode paragraph = paragraphs.addObject().put("text", row.text());
+            given(paragraph.put("proposed", ON_TOPIC).put("story", ON_TOPIC), row);
+        }
         if (!blind) {
             Suggestions.addTo(answer, training.lesson().classifier(), first.input());
+            if (!labelling.isOffTopic(number)) { // its paragraphs were not learned
+                Suggestions.addDroppedStory(answer, training.original(), rows);
+            }
         }
         return answer;
     }
@@ -323,9 +301,16 @@ public final class LabelApi implements AutoCloseable {
                     .put("gainLow", comparison.f1().interval().low())
                     .put("gainHigh", comparison.f1().interval().high())
                     .put("articles", comparison.articles())
-                    .put("sentence", comparison.sentence("the original model", "the adapted model"));
+                    .put("sentence", sentence(comparison));
         }
         return state;
+    }
+
+    /** Says which model is better. Models that agree on the labelled articles may still differ on the others. */
+    private static String sentence(PairedComparison comparison) {
+        return comparison.units().differing() == 0
+                ? "in cross-validation, both models agree on your labelled paragraphs. They can differ on other text."
+                : comparison.sentence("the original model", "the adapted model");
     }
 
     /** Says what the labels have done to the topic filter. Before the first, the manifest describes an earlier training. */
@@ -333,44 +318,6 @@ public final class LabelApi implements AutoCloseable {
         return lesson.labelled() == 0
                 ? List.of()
                 : TopicSetting.describe(lesson.classifier().model());
-    }
-
-    private JsonNode saveModel(boolean anyway) throws IOException {
-        SiteTraining.Lesson lesson = training.await();
-        ObjectNode answer = JSON.createObjectNode().set("state", state());
-        List<DecisionChange> changes = training.changes();
-        long dropped = changes.stream().filter(LabelApi::isDropped).count();
-        answer.put("dropped", dropped).put("kept", changes.size() - dropped);
-        ArrayNode shown = answer.putArray("changes");
-        changes.stream().limit(SHOWN_CHANGES).forEach(change -> {
-            Example row = labelling.rows(change.article()).get(change.paragraph());
-            shown.addObject()
-                    .put("article", change.article())
-                    .put("id", row.article().id())
-                    .put("text", row.text())
-                    .put("dropped", isDropped(change));
-        });
-        Optional<String> objection = lesson.heldOut().flatMap(AdaptationEffect::objection);
-        boolean clear =
-                lesson.heldOut().filter(effect -> effect.comparison().isClear()).isPresent();
-        Map<String, String> manifest = lesson.classifier().model().manifest();
-        answer.put("paragraphs", lesson.latest().paragraphs())
-                .put("objection", objection.orElse(""))
-                .put("unknown", !clear)
-                .put("leftOut", Integer.parseInt(manifest.getOrDefault(FineTuner.LEFT_OUT, "0")));
-        ArrayNode missed = answer.putArray("missed");
-        new LabelAgreement(lesson.classifier().model(), lesson.labels())
-                .unfollowed()
-                .forEach(group -> missed.add(group.problem() + ". " + group.advice()));
-        if (objection.isEmpty() || anyway) {
-            output.write(lesson.classifier().model());
-            answer.put("model", model.toString()).put("command", command);
-        }
-        return answer;
-    }
-
-    private static boolean isDropped(DecisionChange change) {
-        return change.after() == Decision.DROP;
     }
 
     /** Returns the message printed on exit. */

@@ -28,7 +28,7 @@ import org.parasift.train.internal.data.CommandLineMessage;
  *
  * <p>The printed address contains a single-use token, which the page exchanges for the key that every request must
  * carry. The {@code Host} header must name this machine, which prevents DNS rebinding, and {@code Origin} must be the
- * page itself. The Content-Security-Policy allows only the page's own three files and forbids turning text into
+ * page itself. The Content-Security-Policy allows only the page's own files and forbids turning text into
  * markup.
  *
  * <p>The key is not stored in a cookie, because browsers would send that to every port on the machine.
@@ -41,7 +41,8 @@ public final class LabelServer implements AutoCloseable {
     private static final Map<String, String> FILES = Map.of(
             "/", "text/html; charset=utf-8",
             "/label.css", "text/css; charset=utf-8",
-            "/label.js", "text/javascript; charset=utf-8");
+            "/label.js", "text/javascript; charset=utf-8",
+            "/panel.js", "text/javascript; charset=utf-8");
 
     /** The port is not checked, because a forwarded one may have any number. */
     private static final Pattern THIS_MACHINE = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]{1,5})?");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -32,10 +34,23 @@ public final class Labelling {
     /** An undoable step: the article's previous rows and the paragraph that was selected. */
     private record Step(int article, int paragraph, List<Example> before) {}
 
+    /** What the user meant to drop: single paragraphs, or the article as a whole. */
+    private enum Scope {
+        PARAGRAPH,
+        ARTICLE
+    }
+
+    private static final String SPAM = "spam";
+
     private final LabelFile file;
     private final List<List<Example>> articles = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<List<String>, Integer> byText = new HashMap<>();
     private final Deque<Step> steps = new ArrayDeque<>();
+
+    /** The label file does not record the scope. Undoing a step brings back the same rows, and so their scopes. */
+    private final IdentityHashMap<Example, Scope> scopes = new IdentityHashMap<>();
+
     private final int replaced;
 
     /**
@@ -45,15 +60,12 @@ public final class Labelling {
      */
     public Labelling(LabelFile file, Collection<Source> crawl) {
         this.file = file;
-        Map<List<String>, Integer> byText = new HashMap<>();
-        for (List<Example> rows : file.rows().values()) {
-            byText.putIfAbsent(texts(rows.get(0).article()), articles.size());
-            add(rows);
-        }
+        file.rows().values().forEach(this::add);
+        int inFile = articles.size();
         int edited = 0;
         for (Source source : crawl) {
             Integer known = byText.get(texts(source.article));
-            if (known != null) {
+            if (known != null && known < inFile) {
                 if (title(known).isEmpty()) { // older label files have no titles
                     articles.set(known, withTitle(articles.get(known), source.title));
                 }
@@ -84,6 +96,7 @@ public final class Labelling {
 
     private void add(List<Example> rows) {
         numbers.put(rows.get(0).article().id(), articles.size());
+        byText.putIfAbsent(texts(rows.get(0).article()), articles.size());
         articles.add(rows);
     }
 
@@ -115,9 +128,18 @@ public final class Labelling {
         return articles.size();
     }
 
-    /** Returns all articles in index order. */
-    public List<Article> articles() {
-        return articles.stream().map(rows -> rows.get(0).article()).toList();
+    /** Returns all articles in index order, with their titles and sites. */
+    synchronized List<ArticleInput> inputs() {
+        return articles.stream().map(rows -> rows.get(0).input()).toList();
+    }
+
+    /** Returns the index of the article with this text, or -1. Among copies, it prefers the one with this ID. */
+    synchronized int numberOf(String id, Article article) {
+        List<String> texts = texts(article);
+        Integer named = numbers.get(id);
+        return named != null && texts(articles.get(named).get(0).article()).equals(texts)
+                ? named
+                : byText.getOrDefault(texts, -1);
     }
 
     /** Returns one row per paragraph. Unlabelled paragraphs have an empty label. */
@@ -150,29 +172,34 @@ public final class Labelling {
      * labels are excluded from training and scoring.
      */
     synchronized void label(int article, int first, int last, String label, String kind, Sure sure) throws IOException {
+        Scope scope = last - first + 1 == articles.get(article).size() ? Scope.ARTICLE : Scope.PARAGRAPH;
         change(
                 article,
                 first,
                 row -> row.paragraph() >= first && row.paragraph() <= last
-                        ? labelled(row, label, kind, sure, false)
+                        ? scoped(labelled(row, label, kind, sure, false), scope)
                         : row);
     }
 
     /** Completes an article with the displayed labels, and records whether a model suggested them. */
     synchronized void finish(int article, int paragraph, List<String> shown, boolean suggested) throws IOException {
         fill(article, paragraph, row -> row.label().isEmpty(), shown, suggested);
+        if (shown.stream().allMatch(SPAM::equals)) {
+            articles.get(article).forEach(row -> scopes.putIfAbsent(row, Scope.ARTICLE));
+        }
     }
 
     /** Gives every paragraph of an article the same label in one undoable step. Kinds are kept if the label is unchanged. */
     synchronized void labelAll(int article, int paragraph, String label) throws IOException {
-        UnaryOperator<Example> edit =
-                row -> labelled(row, label, row.label().equals(label) ? row.kind() : "", Sure.YES, false);
-        change(article, paragraph, edit);
+        change(article, paragraph, row -> {
+            String kind = row.label().equals(label) ? row.kind() : "";
+            return scoped(labelled(row, label, kind, Sure.YES, false), kind.isEmpty() ? Scope.ARTICLE : Scope.PARAGRAPH);
+        });
     }
 
     /** Labels every paragraph as spam of the kind {@code off-topic}, in one undoable step. */
     synchronized void markOffTopic(int article, int paragraph) throws IOException {
-        change(article, paragraph, row -> labelled(row, "spam", ArticleLabels.OFF_TOPIC, Sure.YES, false));
+        change(article, paragraph, row -> labelled(row, SPAM, ArticleLabels.OFF_TOPIC, Sure.YES, false));
     }
 
     /** Returns whether the labels are those of {@link #markOffTopic}. */
@@ -182,15 +209,39 @@ public final class Labelling {
     }
 
     /**
-     * Keeps the story of a relevant article, in one undoable step. Each paragraph gets its label from {@code story}, unless
-     * the user labelled it individually. {@code suggested} records whether a model chose these labels.
+     * Keeps the story of a relevant article, in one undoable step. Each paragraph gets its label from {@code story} if it has
+     * none, or was dropped with the whole article. Those that the user dropped individually stay so, unless no story would
+     * remain. {@code suggested} records whether a model chose these labels.
      */
     synchronized void keepStory(int article, int paragraph, List<String> story, boolean suggested) throws IOException {
-        boolean allSpam =
-                articles.get(article).stream().allMatch(row -> row.label().equals("spam"));
-        Predicate<Example> undecided = row -> row.label().isEmpty()
-                || (allSpam && (row.kind().isEmpty() || row.kind().equals(ArticleLabels.OFF_TOPIC)));
-        fill(article, paragraph, undecided, story, suggested);
+        List<Example> rows = articles.get(article);
+        Predicate<Example> isStory = row -> !story.get(row.paragraph()).equals(SPAM);
+        List<Example> storyRows = rows.stream().filter(isStory).toList();
+        boolean isMostlyDropped =
+                2 * storyRows.stream().filter(Labelling::isDropped).count() >= storyRows.size();
+        Predicate<Example> isOpen =
+                row -> row.label().isEmpty() || (isDropped(row) && wasDroppedWithArticle(row, isMostlyDropped));
+        boolean storyRemains = storyRows.stream().anyMatch(isOpen)
+                || rows.stream().anyMatch(row -> row.isCounted() && !isDropped(row));
+        fill(article, paragraph, storyRemains ? isOpen : isOpen.or(isStory), story, suggested);
+    }
+
+    private static boolean isDropped(Example row) {
+        return row.label().equals(SPAM);
+    }
+
+    /** Without a known scope, as after a restart, the kind and the other labels of the story decide. */
+    private boolean wasDroppedWithArticle(Example row, boolean isStoryMostlyDropped) {
+        Scope scope = scopes.get(row);
+        if (scope != null) {
+            return scope == Scope.ARTICLE;
+        }
+        return row.kind().equals(ArticleLabels.OFF_TOPIC) || (row.kind().isEmpty() && isStoryMostlyDropped);
+    }
+
+    private Example scoped(Example row, Scope scope) {
+        scopes.put(row, scope);
+        return row;
     }
 
     private void fill(int article, int paragraph, Predicate<Example> which, List<String> labels, boolean accepted)

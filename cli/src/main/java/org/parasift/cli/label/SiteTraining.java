@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.adapt.DecisionChange;
 import org.parasift.train.internal.adapt.LabellingOrder;
 import org.parasift.train.internal.adapt.LatestEffect;
 import org.parasift.train.internal.adapt.SiteAdapter;
@@ -52,6 +52,7 @@ final class SiteTraining implements AutoCloseable {
             LatestEffect latest) {}
 
     private final ParagraphClassifier before;
+    private final List<ArticleInput> inputs;
     private final List<Article> articles;
     private final ExecutorService worker = Executors.newSingleThreadExecutor(SiteTraining::daemon);
     /** Used only by the worker thread. */
@@ -64,9 +65,10 @@ final class SiteTraining implements AutoCloseable {
     private volatile String failure = "";
 
     /** Starts with the original model, and orders the articles on the calling thread. */
-    SiteTraining(ParagraphClassifier before, List<Article> articles, Set<Integer> labelled) {
+    SiteTraining(ParagraphClassifier before, List<ArticleInput> inputs, Set<Integer> labelled) {
         this.before = before;
-        this.articles = List.copyOf(articles);
+        this.inputs = List.copyOf(inputs);
+        this.articles = inputs.stream().map(ArticleInput::article).toList();
         List<Integer> order = LabellingOrder.of(before, this.articles, labelled);
         int paragraphs =
                 articles.stream().mapToInt(one -> one.paragraphs().size()).sum();
@@ -77,6 +79,10 @@ final class SiteTraining implements AutoCloseable {
 
     Lesson lesson() {
         return lesson;
+    }
+
+    ParagraphClassifier original() {
+        return before;
     }
 
     boolean hasTurnedFilterOff(Lesson learned) {
@@ -147,7 +153,7 @@ final class SiteTraining implements AutoCloseable {
                 heldOut,
                 heldOut.map(of -> Scores.of(before.model().labels(), of.after(), SEED)),
                 LabellingOrder.of(after, articles, numbers),
-                LatestEffect.of(site, after, articles, labelled, SEED));
+                LatestEffect.of(site, after, inputs, labelled, SEED));
     }
 
     /** Returns an even sample of the articles. */
@@ -155,13 +161,6 @@ final class SiteTraining implements AutoCloseable {
         int size = Math.min(MAX_UNLABELLED, articles.size());
         return IntStream.range(0, size)
                 .mapToObj(i -> articles.get((int) ((long) i * articles.size() / size)))
-                .toList();
-    }
-
-    /** Returns the paragraphs that only one of the two models drops. */
-    List<DecisionChange> changes() {
-        return DecisionChange.between(before, lesson.classifier, articles).stream()
-                .filter(DecisionChange::isAboutDropping)
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.report.Context;
 import org.parasift.train.internal.report.Wording;
 
@@ -25,6 +26,7 @@ final class Suggestions {
     private static final int MAX_REASONS = 2;
     private static final int MAX_QUOTE = 40;
     private static final String SPAM = "spam";
+    private static final String ON_TOPIC = "on-topic";
 
     /** Precedes the reason of a site template in the name of its feature. */
     private static final String TEMPLATE = "template:";
@@ -33,7 +35,10 @@ final class Suggestions {
 
     private Suggestions() {}
 
-    /** Adds the suggestions to an article's JSON. In an off-topic article, {@code own} applies if the story is kept. */
+    /**
+     * Adds the suggestions to an article's JSON. In an off-topic article, {@code own} applies if the story is kept. Each
+     * paragraph's {@code story} is the label that it gets if the article is marked as relevant.
+     */
     static void addTo(ObjectNode json, ParagraphClassifier classifier, ArticleInput input) {
         List<Verdict> verdicts = classifier.classify(input);
         boolean offTopic =
@@ -46,15 +51,34 @@ final class Suggestions {
             int index = own.verdict().paragraph().index();
             ObjectNode to = (ObjectNode) json.get("paragraphs").get(index);
             put(own.verdict(), reason(own, around), offTopic ? to.putObject("own") : to);
+            to.put("story", isDropped(own.verdict()) ? SPAM : ON_TOPIC);
             if (offTopic) {
                 put(verdicts.get(index), "the article appears to be off-topic", to);
             }
         }
     }
 
+    /**
+     * Counts a paragraph that is labelled as spam as {@code story} if the original model keeps it. The adapted model has
+     * learned from that label, so it no longer finds a story that was dropped by mistake.
+     */
+    static void addDroppedStory(ObjectNode json, ParagraphClassifier original, List<Example> rows) {
+        List<Example> dropped =
+                rows.stream().filter(row -> row.label().equals(SPAM)).toList();
+        if (dropped.isEmpty()) {
+            return;
+        }
+        List<Verdict> verdicts = original.anyTopic().classify(rows.getFirst().input());
+        for (Example row : dropped) {
+            if (!isDropped(verdicts.get(row.paragraph()))) {
+                ((ObjectNode) json.get("paragraphs").get(row.paragraph())).put("story", ON_TOPIC);
+            }
+        }
+    }
+
     private static void put(Verdict verdict, String reason, ObjectNode to) {
         double spam = verdict.probability(SPAM);
-        to.put("proposed", isDropped(verdict) ? SPAM : "on-topic")
+        to.put("proposed", isDropped(verdict) ? SPAM : ON_TOPIC)
                 .put("probability", isDropped(verdict) ? spam : 1 - spam)
                 .put("doubt", Math.min(spam, 1 - spam) >= DOUBT)
                 .put("reason", reason);

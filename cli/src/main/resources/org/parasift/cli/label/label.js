@@ -19,9 +19,6 @@ let article = null;
 let chosen = 0;
 // The other end of the selected range.
 let anchor = 0;
-let curve = [];
-let waiting = 0;
-let listed = '';
 let advancing = false;
 let last = Promise.resolve();
 
@@ -112,8 +109,12 @@ function make(tag, className, text) {
   return element;
 }
 
+function grouped(number) {
+  return number.toLocaleString('en');
+}
+
 function count(number, noun) {
-  return number.toLocaleString('en') + ' ' + noun + (number === 1 ? '' : 's');
+  return grouped(number) + ' ' + noun + (number === 1 ? '' : 's');
 }
 
 async function show(next, at = 0) {
@@ -131,6 +132,7 @@ async function show(next, at = 0) {
   by('title').hidden = !article.title;
   by('notice').textContent = NOTICES[Object.keys(NOTICES).find(state => article[state])] || '';
   by('notice').hidden = !by('notice').textContent;
+  by('still-dropped').hidden = true;
   by('keep-all').hidden = Boolean(article.offTopic);
   drawTopic();
   article.paragraphs.forEach((paragraph, i) => {
@@ -213,6 +215,7 @@ function take(answer) {
   answer.paragraphs.forEach((given, i) => Object.assign(article.paragraphs[i], given));
   answer.paragraphs.forEach((_, i) => draw(i));
   drawTopic();
+  by('still-dropped').hidden = true;
   state(answer.state);
 }
 
@@ -238,10 +241,17 @@ function labelAll(name) {
 
 async function keepStory() {
   if (!article) return;
-  const suggested = article.paragraphs.map(paragraph => (paragraph.own || paragraph).proposed);
+  const suggested = article.paragraphs.map(paragraph => paragraph.story);
   // An article without a kept paragraph would count as off-topic.
   const story = suggested.includes('on-topic') ? suggested : suggested.map(() => 'on-topic');
   await labelArticle('label-all', { label: 'on-topic', story }, 'Relevant: story kept');
+  const dropped = article.paragraphs.filter((paragraph, i) => story[i] === 'on-topic' && paragraph.label === 'spam' && paragraph.sure);
+  if (dropped.length) {
+    by('still-dropped').textContent = 'Relevant: the story is kept, except for ' + count(dropped.length, 'paragraph')
+      + ' that you dropped yourself. To keep a paragraph, select it and choose “Keep”.';
+    by('still-dropped').hidden = false;
+    say(by('still-dropped').textContent);
+  }
 }
 
 async function finish() {
@@ -302,6 +312,16 @@ const ACTIONS = {
 };
 KINDS.forEach((kind, i) => { ACTIONS[i + 1] = () => inTurn(() => label('spam', kind)); });
 
+// Returns the shortcut that a key stands for. A key that types no Latin letter, as on a Russian or Greek layout, and
+// a key of the number row count by their position on a US keyboard.
+function shortcut(event) {
+  const typed = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+  if (Object.hasOwn(ACTIONS, typed)) return typed;
+  if (/^Digit/.test(event.code) && !event.shiftKey) return event.code.at(-1);
+  const isLatin = /^[\p{Script=Latin}\p{ASCII}]$/u.test(event.key);
+  return /^Key/.test(event.code) && !isLatin ? event.code.at(-1).toLowerCase() : '';
+}
+
 document.addEventListener('keydown', event => {
   const onButton = event.target.closest('button, a') && (event.key === 'Enter' || event.key === ' ');
   if (event.repeat && !event.key.startsWith('Arrow')) {
@@ -309,7 +329,7 @@ document.addEventListener('keydown', event => {
     return;
   }
   if (event.ctrlKey || event.metaKey || event.altKey || onButton || by('help').open) return;
-  const action = ACTIONS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+  const action = ACTIONS[shortcut(event)];
   if (action) {
     event.preventDefault();
     action(event.shiftKey);
@@ -335,203 +355,6 @@ KINDS.forEach((kind, i) => {
   by('kinds').append(button);
 });
 
-// ---- the model panel
-
-function state(now) {
-  by('done').textContent = now.done;
-  by('total').textContent = 'of ' + count(now.articles, 'article') + ' done';
-  by('busy').hidden = !now.working;
-  const figure = now.figure;
-  by('figure').hidden = !figure;
-  if (figure) {
-    // An interval would suggest a measured accuracy, but accepted suggestions agree with the model by construction.
-    const range = figure.known && !now.accepted ? ' (' + digits(figure.low) + ' to ' + digits(figure.high) + ')' : '';
-    by('figure').textContent = 'F1 ' + digits(figure.after) + range + ', story kept ' + percent(figure.keptAfter)
-      + (now.accepted ? ' on accepted suggestions: not a test' : ' on held-out articles');
-    by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
-      + ', spam F1 is ' + digits(figure.after) + range + ' and ' + percent(figure.keptAfter) + ' of the story paragraphs are kept'
-      + '. The original model scores ' + digits(figure.before) + ' and keeps ' + percent(figure.keptBefore) + '.'
-      + (hasGain(figure) ? '' : ' Your labels have not improved it on held-out articles yet.')
-      + (now.accepted ? ' This is not an independent test: ' + now.accepted.toLocaleString('en') + ' of ' + count(now.labels, 'label')
-        + ' are suggestions that you accepted. To measure accuracy, label other articles with --blind.' : '');
-    curve = curve.filter(point => point.articles < now.learned);
-    curve.push({ ...figure, known: figure.gainKnown && !now.accepted, articles: now.learned });
-  } else {
-    curve = [];
-    by('sentence').textContent = 'Scores appear after you label four distinct articles that the model was not trained on.';
-  }
-  plot();
-  describeTopic(now);
-  by('settled').hidden = !now.settled;
-  by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the prediction for '
-    + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels are unlikely to help.';
-  by('try').disabled = now.labels === 0;
-  listLabelled(now.labelled);
-  if (now.failure) complain('Training failed: ' + now.failure);
-  clearTimeout(waiting);
-  // A failed poll must not hide the message that a change was not saved.
-  const failed = e => complain(by('message').textContent || e.message);
-  if (now.working) waiting = setTimeout(() => ask('state').then(state, failed), 700);
-}
-
-function describeTopic(now) {
-  const sentence = line => line.replace(/^filter/, 'topic filter').replace(/^./, first => first.toUpperCase()).replace(/\.?$/, '.');
-  const lines = now.topic.filter(line => line !== 'no filter').map(sentence);
-  by('topic').replaceChildren(...lines.map(line => make('p', '', line)));
-  by('filter-off').hidden = !now.filterOff;
-  if (now.filterOff && article?.offTopic) by('notice').hidden = true;
-  // A screen reader would repeat the notice whenever it is set.
-  const notice = now.filterOff ? lines[0] : '';
-  if (by('filter-off').textContent !== notice) by('filter-off').textContent = notice;
-}
-
-// Rebuilds the list only when it changes, because replacing a button loses its focus.
-function listLabelled(labelled) {
-  const now = JSON.stringify(labelled);
-  if (now === listed) return;
-  listed = now;
-  by('labelled').replaceChildren(...labelled.map(one => {
-    const item = make('li');
-    const button = make('button');
-    if (!one.done) button.append(make('strong', '', 'unfinished'), ' · ');
-    if (one.offTopic) button.append(make('strong', '', 'off-topic'), ' · ');
-    if (one.unsure) button.append(make('strong', '', one.unsure + ' unsure'), ' · ');
-    const name = one.title || one.first;
-    button.append(name.length > 80 ? name.slice(0, 80) + '…' : name);
-    button.type = 'button';
-    button.addEventListener('click', () => inTurn(async () => show(await ask('article', { article: one.article }))));
-    item.append(button);
-    return item;
-  }));
-}
-
-function digits(score) {
-  return score.toFixed(2);
-}
-
-function percent(fraction) {
-  return (100 * fraction).toFixed(1) + '%';
-}
-
-function mark(name, attributes, text) {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', name);
-  Object.entries(attributes).forEach(([key, value]) => element.setAttribute(key, value));
-  if (text !== undefined) element.textContent = text;
-  return element;
-}
-
-// Compares the figures as they are shown, so that the page never claims a gain that nobody can see.
-function hasGain(figure) {
-  return (figure.after > figure.before && digits(figure.after) !== digits(figure.before))
-    || (figure.keptAfter > figure.keptBefore && percent(figure.keptAfter) !== percent(figure.keptBefore));
-}
-
-// Plots differences from the original model. The scores themselves also rise when the new articles are easier.
-function plot() {
-  const svg = by('curve');
-  svg.toggleAttribute('hidden', curve.length < 2);
-  if (curve.length < 2) return;
-  const gain = point => point.after - point.before;
-  const kept = point => point.keptAfter - point.keptBefore;
-  const signed = change => (change > 0 ? '+' : '') + digits(change);
-  const values = curve.flatMap(point => [gain(point), kept(point), ...(point.known ? [point.gainLow, point.gainHigh] : [])]);
-  const limit = Math.max(1, Math.ceil(10 * Math.max(...values.map(Math.abs)))) / 10;
-  const most = Math.max(...curve.map(point => point.articles));
-  const x = point => 30 + 280 * point.articles / most;
-  const y = change => 60 - 40 * change / limit;
-  svg.replaceChildren(
-    mark('text', { x: 30, y: 10 }, 'Gain over the original model'),
-    ...[-limit, 0, limit].flatMap(change => [
-      mark('line', { class: 'grid', x1: 30, x2: 310, y1: y(change), y2: y(change) }),
-      mark('text', { x: 26, y: y(change) + 3, 'text-anchor': 'end' }, (change > 0 ? '+' : '') + change)]),
-    ...curve.filter(point => point.known).map(point =>
-      mark('line', { class: 'range', x1: x(point), x2: x(point), y1: y(point.gainLow), y2: y(point.gainHigh) })),
-    mark('polyline', { class: 'line', points: curve.map(point => x(point) + ',' + y(gain(point))).join(' ') }),
-    mark('polyline', { class: 'line kept', points: curve.map(point => x(point) + ',' + y(kept(point))).join(' ') }),
-    mark('text', { x: 30, y: 115 }, 'F1 (solid), story kept (dashed)'),
-    ...curve.map(point => mark('circle', { class: 'dot', r: 3, cx: x(point), cy: y(gain(point)) })),
-    mark('text', { x: 310, y: 115, 'text-anchor': 'end' }, count(most, 'labelled article')));
-  svg.setAttribute('aria-label', 'Gain in F1 and in story kept by labelled articles: '
-    + curve.map(point => point.articles + ': ' + signed(gain(point)) + ' and ' + signed(kept(point))).join(', '));
-}
-
-function toggle() {
-  const open = by('panel').hidden;
-  by('panel').hidden = !open;
-  by('panel-open').setAttribute('aria-expanded', open);
-  by(open ? (by('try').disabled ? 'panel-open' : 'try') : 'article').focus();
-  if (open) window.scrollTo(0, 0);
-}
-
-async function tryIt(anyway = false) {
-  by('tried').replaceChildren(make('p', '', 'Training on your labels…'));
-  try {
-    const tried = await ask('try', { anyway });
-    state(tried.state);
-    const parts = [];
-    if (tried.state.figure) {
-      const table = make('table', 'figures');
-      const head = make('thead');
-      const names = make('tr');
-      names.append(make('th', '', tried.state.accepted ? 'Agreement with your labels' : 'Held-out articles'), make('th', '', 'Before'), make('th', '', 'After'));
-      head.append(names);
-      const row = make('tr');
-      row.append(make('th', '', 'Spam F1'), make('td', '', digits(tried.state.figure.before)), make('td', '', digits(tried.state.figure.after)));
-      const body = make('tbody');
-      const story = make('tr');
-      story.append(make('th', '', 'Story kept'), make('td', '', percent(tried.state.figure.keptBefore)), make('td', '', percent(tried.state.figure.keptAfter)));
-      body.append(row, story);
-      table.append(head, body);
-      parts.push(table, make('p', '', tried.state.figure.sentence.replace(/^./, first => first.toUpperCase())));
-    }
-    if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of the story, such as an appended article.'));
-    tried.missed.forEach(group => parts.push(make('p', '', 'The model does not follow ' + group)));
-    if (!tried.model) {
-      const save = make('button', '', 'Save anyway');
-      save.type = 'button';
-      save.id = 'anyway';
-      save.addEventListener('click', () => {
-        by('try').focus();
-        inTurn(() => tryIt(true));
-      });
-      const refusal = 'The adapted model ' + tried.objection + ', so it was not saved. Check your labels, or label a few more articles.';
-      const choice = make('p');
-      choice.append(save);
-      parts.unshift(make('p', '', refusal), choice);
-    } else {
-      if (tried.objection) parts.push(make('p', '', 'The adapted model ' + tried.objection + '.'));
-      else if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
-      const box = make('div', 'command');
-      const copy = make('button', '', 'Copy');
-      copy.type = 'button';
-      copy.addEventListener('click', async () => {
-        await navigator.clipboard.writeText(tried.command);
-        copy.textContent = 'Copied';
-      });
-      box.append(make('code', '', tried.command), copy);
-      parts.push(make('p', '', 'Saved to ' + tried.model + '. To clean your articles with it, run:'), box);
-    }
-    parts.push(make('p', '', 'Out of ' + count(tried.paragraphs, 'paragraph') + ', the adapted model drops ' + tried.dropped + ' that the original kept, and keeps ' + tried.kept + ' that it dropped.'));
-    const changes = make('ul', 'changes');
-    tried.changes.forEach(change => {
-      const item = make('li', change.dropped ? 'dropped' : '');
-      item.append(make('strong', '', change.dropped ? 'drops ' : 'keeps '), make('span', '', change.text.slice(0, 300)));
-      changes.append(item);
-    });
-    parts.push(changes);
-    by('tried').replaceChildren(...parts);
-  } catch (e) {
-    by('tried').replaceChildren(make('p', '', e.message));
-  }
-  by('try').removeAttribute('aria-disabled');
-}
-
-by('try').addEventListener('click', () => {
-  if (by('try').hasAttribute('aria-disabled')) return;
-  by('try').setAttribute('aria-disabled', 'true');
-  inTurn(() => tryIt());
-});
-by('panel-open').addEventListener('click', toggle);
 by('help-open').addEventListener('click', () => by('help').showModal());
 by('end').addEventListener('click', () => inTurn(async () => {
   by('help').close();
@@ -543,4 +366,5 @@ by('end').addEventListener('click', () => inTurn(async () => {
 }));
 // The link of a restarted server differs only in its fragment, for which a browser loads no new page.
 addEventListener('hashchange', () => location.reload());
-inTurn(start);
+// By then, panel.js has been loaded too.
+addEventListener('DOMContentLoaded', () => inTurn(start));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ArticleInput;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -32,6 +33,10 @@ class LabelFileTest {
         return new Labelling(
                 LabelFile.open(folder.resolve("site.csv")),
                 List.of(new Labelling.Source(TALKS, "news.example", ""), new Labelling.Source(STRIKE, "", "")));
+    }
+
+    private static List<Article> articles(Labelling labelling) {
+        return labelling.inputs().stream().map(ArticleInput::article).toList();
     }
 
     private static List<String> labels(Labelling labelling, int article) {
@@ -136,7 +141,7 @@ class LabelFileTest {
         Article edited = Article.of(labelled.id(), List.of(labelled.text(0), labelled.text(1), "Share this"));
         Labelling later = open("site.csv", edited);
         assertThat(later.replaced()).isEqualTo(1);
-        assertThat(later.articles()).extracting(article -> article.text(2)).containsExactly(Stories.PROMPT);
+        assertThat(articles(later)).extracting(article -> article.text(2)).containsExactly(Stories.PROMPT);
     }
 
     /** The id of a row without one is its number. */
@@ -147,12 +152,12 @@ class LabelFileTest {
         Article[] shifted = {Article.of("in:1", List.of("Strike begins")), Article.of("in:2", List.of("Talks end"))};
         Labelling later = open("site.csv", shifted);
         assertThat(later.replaced()).isZero();
-        assertThat(later.articles()).extracting(one -> one.text(0)).containsExactly("Talks end", "Strike begins");
+        assertThat(articles(later)).extracting(one -> one.text(0)).containsExactly("Talks end", "Strike begins");
         assertThat(later.labelled()).containsExactly(0);
 
         later.label(1, 0, 0, "spam", "", Sure.YES);
         Labelling last = open("site.csv", shifted);
-        assertThat(last.articles()).extracting(Article::id).containsExactly("in:1", "in:1 (2)");
+        assertThat(articles(last)).extracting(Article::id).containsExactly("in:1", "in:1 (2)");
         assertThat(last.done()).isEqualTo(2);
     }
 
@@ -162,7 +167,7 @@ class LabelFileTest {
         Article article = Article.of("=a", List.of("=1+1", "'=1+1", "- Talks end"));
         open(name, article).finish(0, 0, List.of("spam", "spam", "on-topic"), true);
         assertThat(folder.resolve(name)).content().doesNotContainPattern("(?m)(^|[,\t])\"?[=-]");
-        assertThat(open(name, article).articles()).containsExactly(article);
+        assertThat(articles(open(name, article))).containsExactly(article);
     }
 
     @Test
@@ -171,7 +176,7 @@ class LabelFileTest {
         open("site.tsv", article).finish(0, 0, List.of("on-topic", "on-topic", "spam"), true);
         assertThat(folder.resolve("site.tsv")).content().startsWith("article\tparagraph\tlabel\t");
         Labelling later = open("site.tsv", article);
-        assertThat(later.articles()).extracting(Article::text).containsExactly(article.text());
+        assertThat(articles(later)).extracting(Article::text).containsExactly(article.text());
         assertThat(later.done()).isEqualTo(1);
     }
 

@@ -180,7 +180,7 @@ class LabelServerTest {
 
     @Test
     void thePageLoadsAndRunsItsOwnFilesOnly() throws IOException {
-        for (String file : List.of("/", "/label.css", "/label.js")) {
+        for (String file : List.of("/", "/label.css", "/label.js", "/panel.js")) {
             Served.Reply reply = served.send("GET " + file, served.headers(""), "");
             assertThat(reply.status()).isEqualTo(200);
             assertThat(reply.head())

@@ -13,7 +13,9 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ModelFile;
 import org.parasift.cli.Run;
+import org.parasift.cli.command.training.StoryLossTest;
 import org.parasift.cli.testing.Browser;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.text.Article;
@@ -112,10 +114,72 @@ class ModelPanelTest {
                 .doesNotContain(Stories.PROMPT);
     }
 
-    private static void saveModel(Browser browser) throws InterruptedException {
+    @Test
+    void anExistingModelIsReplacedOnlyOnRequest() throws IOException, InterruptedException {
+        Path labels = folder.resolve("site.csv");
+        Path model = folder.resolve("site.psm");
+        Path crawl = Files.writeString(folder.resolve("talks.txt"), Stories.onTopic().getFirst().text());
+        // This model is even from a label file of the same name.
+        Files.writeString(labels, StoryLossTest.conflictingLabels());
+        Run.in(folder, "", "train", labels, "-o", model, "--anyway").succeeded();
+        Files.delete(labels);
+        byte[] trained = Files.readAllBytes(model);
+        try (LabelProcess label = LabelProcess.start(folder, crawl.toString(), "-osite.csv");
+                Browser browser = Browser.open(folder, label.link, 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            browser.press("k");
+            browser.await("!document.getElementById('try').disabled");
+            saveModel(browser);
+            assertThat(browser.value("document.getElementById('tried').textContent"))
+                    .startsWith("Not saved yet: site.psm already exists");
+            assertThat(model).hasBinaryContent(trained);
+
+            Files.writeString(model, "written while the page was asking");
+            clickAndAwaitAnswer(browser, "replace");
+            assertThat(model).hasContent("written while the page was asking");
+
+            clickAndAwaitAnswer(browser, "replace");
+            assertThat(ModelFile.read(model).manifest()).containsEntry("adapted.labelled", "1");
+
+            browser.press("d");
+            browser.await("!(" + Served.TRIED + ")");
+            clickAndAwaitAnswer(browser, "try");
+            assertThat(ModelFile.read(model).manifest())
+                    .as("the page replaces its own model without asking")
+                    .containsEntry("adapted.labelled", "2");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void scoresAreCalledCrossValidatedAndClaimNothingAboutOtherText() throws IOException, InterruptedException {
+        try (Served served = Served.start(folder.resolve("labels.csv"), Stories.onTopic());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            for (int done = 1; done <= 4; done++) {
+                browser.await(Served.ACCEPTS);
+                browser.press("Enter");
+                browser.await("document.getElementById('done').textContent === '" + done + "'");
+            }
+            saveModel(browser);
+            assertThat(browser.value("document.getElementById('figure').textContent"))
+                    .contains("in cross-validation");
+            assertThat(browser.value("document.querySelector('.figures th').textContent"))
+                    .isEqualTo("Cross-validated on 4 articles");
+            assertThat(browser.value("document.getElementById('tried').textContent"))
+                    .contains("both models agree on your labelled paragraphs. They can differ on other text.")
+                    .doesNotContain("every row");
+        }
+    }
+
+    private static void clickAndAwaitAnswer(Browser browser, String id) throws InterruptedException {
+        browser.value("(document.getElementById('" + id + "').click(), document.querySelector('.totals')?.remove())");
+        browser.await(Served.TRIED);
+    }
+
+    static void saveModel(Browser browser) throws InterruptedException {
         browser.press("t");
         // The button moves when new scores arrive, so a click at its coordinates could miss.
         browser.value("document.getElementById('try').click() ?? ''");
-        browser.await("document.querySelector('#tried .changes') !== null");
+        browser.await(Served.TRIED);
     }
 }

@@ -11,8 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.text.Article;
 
 /** A labelling server over a few articles, and a raw HTTP client for it. */
@@ -20,6 +24,9 @@ final class Served implements AutoCloseable {
     /** An expression that is true once the page shows an article and lets the user accept it. */
     static final String ACCEPTS =
             "document.querySelector('.paragraph') !== null && !document.querySelector('[data-key=Enter]').ariaDisabled";
+
+    /** An expression that is true once the panel has described a model, whether it was saved or not. */
+    static final String TRIED = "document.querySelector('#tried .totals') !== null";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -70,14 +77,19 @@ final class Served implements AutoCloseable {
                                 new Labelling.Source(article, "news.example", "<i>Title</i> of " + article.id()))
                         .toList());
         List<String> written = new ArrayList<>();
-        LabelApi api = new LabelApi(
-                labelling,
-                classifier,
-                labels,
-                "parasift clean -m site.psm crawl/",
+        ModelSaving.Output output = new ModelSaving.Output(
                 Path.of("site.psm"),
-                model -> written.add(model.manifest().getOrDefault("adapted.labelled", "")),
-                blind);
+                "parasift clean -m site.psm crawl/",
+                model -> written.add(model.manifest().getOrDefault("adapted.labelled", "")));
+        List<InputDocument.Text> documents = articles.stream()
+                .map(article -> new InputDocument.Text(article.id(), article, Origin.NONE))
+                .toList();
+        ModelSaving saving = new ModelSaving(
+                output,
+                ArticleCleaner.of(classifier),
+                model -> ArticleCleaner.of(ParagraphClassifier.of(model)),
+                new ComparedInput(documents, documents.size(), Optional.empty()));
+        LabelApi api = new LabelApi(labelling, classifier, labels, saving, blind);
         return new Served(LabelServer.start(api, port), api, written);
     }
 

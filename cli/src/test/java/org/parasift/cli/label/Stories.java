@@ -45,7 +45,7 @@ public final class Stories {
     }
 
     /** Returns eight more such articles, which resemble each other. */
-    private static List<Article> recipes() {
+    static List<Article> recipes() {
         return articles(
                 "recipe-",
                 Stream.of("carrots", "leeks", "parsnips", "potatoes", "apples", "pears", "mushrooms", "onions")
@@ -53,6 +53,17 @@ public final class Stories {
                                 + ", fry them in butter with a little garlic, and season them with salt and pepper.\n"
                                 + "Bake the " + food
                                 + " in the oven for twenty minutes, and serve the dish with cream and cheese.")
+                        .toList());
+    }
+
+    /** Returns articles that resemble each other, and pass the topic filter. */
+    static List<Article> tradeTalks() {
+        return articles(
+                "trade-",
+                Stream.of("Canada", "Mexico", "Japan", "Brazil", "Norway", "Chile", "Kenya", "India")
+                        .map(country -> "Trade ministers of " + country
+                                + " and the European Union met to discuss tariffs on steel and wine.\n"
+                                + "Exporters in " + country + " hope that the agreement will be signed this year.")
                         .toList());
     }
 

@@ -1,18 +1,20 @@
 package org.parasift.cli.command.labelling;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
@@ -21,11 +23,13 @@ import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.label.ArticleSample;
+import org.parasift.cli.label.ComparedInput;
 import org.parasift.cli.label.DesktopBrowser;
 import org.parasift.cli.label.LabelApi;
 import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.label.LabelServer;
 import org.parasift.cli.label.Labelling;
+import org.parasift.cli.label.ModelSaving;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -100,7 +104,8 @@ public final class LabelCommand extends BaseCommand {
         Path labels = Objects.requireNonNull(output);
         Model read = model.readNews(console);
         LabelFile file = LabelFile.open(labels).restrictedTo(console.readers());
-        Labelling labelling = new Labelling(file, articles(read));
+        ArticleSample articles = readSample(read);
+        Labelling labelling = new Labelling(file, sources(articles));
         if (labelling.size() == 0) {
             throw new InputException(String.join(", ", input.names()), 0, "no article", "at least one");
         }
@@ -108,20 +113,44 @@ public final class LabelCommand extends BaseCommand {
             console.complain("the text of " + NumberFormats.count(labelling.replaced(), "article") + " differs from "
                     + labels + "; showing the text that was labelled");
         }
-        Path adapted = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.[ct]sv$", "") + ".psm");
-        try (LabelApi api = new LabelApi(
-                        labelling,
-                        ParagraphClassifier.of(CleaningLabels.STANDARD.named(read)),
-                        labels,
-                        CleanWithModel.line(spec, input, adapted),
-                        adapted,
-                        result -> write(CleaningLabels.of(read).named(result), adapted, labels),
-                        blind);
+        ParagraphClassifier classifier = ParagraphClassifier.of(CleaningLabels.STANDARD.named(read));
+        try (LabelApi api = new LabelApi(labelling, classifier, labels, saving(read, labels, articles), blind);
                 LabelServer server = LabelServer.start(api, port)) {
             serve(api, server.addressWithToken());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        }
+    }
+
+    private ModelSaving saving(Model read, Path labels, ArticleSample articles) {
+        Path file = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.[ct]sv$", "") + ".psm");
+        CleaningLabels names = CleaningLabels.of(read);
+        ModelSaving.Output output = new ModelSaving.Output(
+                file,
+                CleanWithModel.line(spec, input, file),
+                adapted -> ModelOutput.write(console, names.named(adapted), file));
+        Optional<ComparedInput.Articles> whole = input.isRereadable() ? Optional.of(this::readAgain) : Optional.empty();
+        return new ModelSaving(
+                output,
+                cleaner(model, read),
+                adapted -> cleaner(new ModelOption(file), names.named(adapted)),
+                new ComparedInput(articles.documents(), articles.seen(), whole));
+    }
+
+    /** Returns the cleaner of a {@code clean} command whose only options are those of the model. */
+    private static ArticleCleaner cleaner(ModelOption option, Model model) {
+        return ArticleCleaner.of(new MarkupOptions().read(option, model).applyTo(ParagraphClassifier.of(model)));
+    }
+
+    /** The first reading has reported the unreadable records. */
+    private void readAgain(Consumer<InputDocument.Text> action) throws IOException {
+        try (InputDocuments documents = input.open(InputStream.nullInputStream())) {
+            while (documents.hasNext()) {
+                if (documents.next() instanceof InputDocument.Text text) {
+                    action.accept(text);
+                }
+            }
         }
     }
 
@@ -149,7 +178,7 @@ public final class LabelCommand extends BaseCommand {
         }
     }
 
-    private Collection<Labelling.Source> articles(Model read) throws IOException {
+    private ArticleSample readSample(Model read) throws IOException {
         Set<String> named = new TemplateSites(read.templates()).sites();
         Function<InputDocument.Text, String> site = read.templates().isEmpty()
                 ? InputDocument.Text::labelledSite
@@ -163,26 +192,14 @@ public final class LabelCommand extends BaseCommand {
             console.say("articles  " + sample + " of " + NumberFormats.grouped(articles.seen())
                     + ", sampled at random (see --sample)");
         }
+        return articles;
+    }
+
+    private Collection<Labelling.Source> sources(ArticleSample articles) {
         Collection<Labelling.Source> sources = articles.sources();
         TemplateCoverage coverage = model.templateCoverage();
         sources.forEach(source -> coverage.add(source::site));
         coverage.warn(console);
         return sources;
-    }
-
-    /** Writes the model, overwriting only one that was trained from the same label file. */
-    private void write(Model result, Path to, Path labels) throws IOException {
-        if (Files.exists(to) && !isTrainedFrom(to, labels)) {
-            throw new IOException(to + ": already exists and was not trained from " + labels + "; rename or delete it");
-        }
-        ModelOutput.write(console, result, to);
-    }
-
-    private static boolean isTrainedFrom(Path model, Path labels) throws IOException {
-        try {
-            return ModelFile.read(model).manifest().containsKey("data.sha256." + labels.getFileName());
-        } catch (ModelFormatException e) {
-            return false;
-        }
     }
 }

@@ -2,16 +2,16 @@ package org.parasift.train.internal.adapt;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.text.Article;
 
 /** Identifies a paragraph on which two models decide differently. {@code article} indexes the compared list. */
 public record DecisionChange(int article, int paragraph, Decision before, Decision after) {
     /** Finds all paragraphs on which two models decide differently, in order. */
     public static List<DecisionChange> between(
-            ParagraphClassifier before, ParagraphClassifier after, List<Article> articles) {
+            ParagraphClassifier before, ParagraphClassifier after, List<? extends ArticleInput> articles) {
         List<DecisionChange> changes = new ArrayList<>();
         for (int a = 0; a < articles.size(); a++) {
             List<Verdict> old = before.classify(articles.get(a));

@@ -3,6 +3,7 @@ package org.parasift.train.internal.adapt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -28,8 +29,9 @@ public record LatestEffect(int articles, int changed, int paragraphs) {
      * @param labelled the labelled articles, in the order of labelling
      */
     public static LatestEffect of(
-            SiteAdapter adapter, ParagraphClassifier after, List<Article> site, Corpus labelled, long seed) {
-        int paragraphs = site.stream().mapToInt(one -> one.paragraphs().size()).sum();
+            SiteAdapter adapter, ParagraphClassifier after, List<ArticleInput> site, Corpus labelled, long seed) {
+        int paragraphs =
+                site.stream().mapToInt(one -> one.article().paragraphs().size()).sum();
         List<Article> known = labelled.articles();
         if (known.size() < MIN_ARTICLES) {
             return new LatestEffect(0, 0, paragraphs);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -148,7 +149,8 @@ public final class SiteAdapter {
 
     /** Counts the unlabelled paragraphs on which an adapted model decides differently. */
     int changedBy(Model adapted) {
-        return DecisionChange.between(before, ParagraphClassifier.of(adapted), articles)
+        List<ArticleContext> texts = articles.stream().map(ArticleContext::of).toList();
+        return DecisionChange.between(before, ParagraphClassifier.of(adapted), texts)
                 .size();
     }
 
