@@ -207,6 +207,7 @@ function browse(section) {
     tick(shown.filter(box => ticked.get(box.value) !== 'keep'), true); // an article to keep is never dropped in bulk
   }));
   show();
+  section.classList.add('paged');
   return query => {
     search.value = query;
     limit = query ? PAGE : PREVIEW;
