@@ -78,7 +78,7 @@ class DoubtfulParagraphsTest {
         String table = row(STORY, OFFER) + row(OFFER) + row(STORY, MAYBE);
         String read = "3 articles: kept 2, emptied 1 as junk";
         assertThat(clean(table).err()).contains(read + "\n");
-        String text = report(table, "--drop=offer").replaceAll("(?s)<(style|script)>.*?</\\1>|<[^>]*>", " ");
+        String text = report(table).replaceAll("(?s)<(style|script)>.*?</\\1>|<[^>]*>", " ");
         assertThat(text)
                 .contains(read, "Everything that was removed as junk", "removed entirely as junk")
                 .doesNotContainIgnoringCase("boilerplate", "off-topic", "spam", "story", "stories");
