@@ -1,11 +1,11 @@
 package org.parasift.classify;
-import java.util.SortedMap;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.parasift.classify.internal.classifier.TextLists;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;

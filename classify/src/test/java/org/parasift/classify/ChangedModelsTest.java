@@ -161,7 +161,9 @@ class ChangedModelsTest {
                                         .toList())),
                 new Change(
                         "withThreshold",
-                        model -> ParagraphClassifier.of(model).withThreshold(model.labels().getFirst(), p).model()),
+                        model -> ParagraphClassifier.of(model)
+                                .withThreshold(model.labels().getFirst(), p)
+                                .model()),
                 new Change(
                         "withStrongestTerms",
                         m -> ModelImpl.of(m)

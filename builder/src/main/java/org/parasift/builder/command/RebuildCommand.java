@@ -12,7 +12,6 @@ import org.parasift.builder.training.BuiltInTraining;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;

@@ -6,7 +6,6 @@ import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,13 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
-import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.ModelContainer;
@@ -33,8 +30,6 @@ import org.parasift.cli.output.Console;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.TemplateFile;
-import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Suggestion;
 import org.parasift.train.corpus.Corpus;
@@ -436,8 +431,8 @@ public final class ModelOption {
     public Model readNews(Console console) throws IOException {
         Model read = readForLearning(console);
         if (!FineTuner.supports(read)) {
-            throw new NoModelException(
-                    shown() + ": the model cannot be fine-tuned (expected the built-in model, or one fine-tuned from it)");
+            throw new NoModelException(shown()
+                    + ": the model cannot be fine-tuned (expected the built-in model, or one fine-tuned from it)");
         }
         return read;
     }

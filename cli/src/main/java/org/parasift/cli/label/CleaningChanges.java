@@ -91,7 +91,8 @@ final class CleaningChanges {
         private static List<TextChange> textChanges(Name name, CleanedArticle own, CleanedArticle other) {
             BitSet removed = CleaningResult.of(own).removedOffsets();
             removed.andNot(CleaningResult.of(other).removedOffsets());
-            double fraction = (double) removed.cardinality() / own.original().text().length();
+            double fraction =
+                    (double) removed.cardinality() / own.original().text().length();
             List<TextChange> changes = new ArrayList<>();
             for (Paragraph paragraph : own.original().paragraphs()) {
                 int index = paragraph.index();
@@ -182,7 +183,10 @@ final class CleaningChanges {
         InputDocument.Text document = cleaned.document;
         Stream<Supplier<String>> candidates = Stream.of(
                 document::title,
-                () -> document.origin().page().map(own -> own.metadata().title()).orElse(""),
+                () -> document.origin()
+                        .page()
+                        .map(own -> own.metadata().title())
+                        .orElse(""),
                 cleaned.before::text,
                 cleaned.after::text);
         return candidates

@@ -193,7 +193,8 @@ public final class Labelling {
     synchronized void labelAll(int article, int paragraph, String label) throws IOException {
         change(article, paragraph, row -> {
             String kind = row.label().equals(label) ? row.kind() : "";
-            return scoped(labelled(row, label, kind, Sure.YES, false), kind.isEmpty() ? Scope.ARTICLE : Scope.PARAGRAPH);
+            return scoped(
+                    labelled(row, label, kind, Sure.YES, false), kind.isEmpty() ? Scope.ARTICLE : Scope.PARAGRAPH);
         });
     }
 

@@ -27,8 +27,7 @@ public final class ComparisonText {
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         boolean isMacro = comparison.f1Name().startsWith("macro");
-        table.add(row(
-                comparison.metric(), comparison.f1(), comparison.units()));
+        table.add(row(comparison.metric(), comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
                 names.story() + " recall",
                 NumberFormats.score(loss.keptBefore()),

@@ -1,9 +1,9 @@
 package org.parasift.cli.output;
-import java.util.Map;
-import org.parasift.classify.MultiLabelClassifier;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.eval.MultiLabelScores;
@@ -17,9 +17,7 @@ public final class MultiLabelText {
     /** Describes how a model selects labels. */
     public static String rule(MultiLabelModel model) {
         Map<String, Double> set = MultiLabelClassifier.of(model).thresholds();
-        String start = set.isEmpty()
-                ? "a label"
-                : TrainingText.setThresholds(set) + "; any other";
+        String start = set.isEmpty() ? "a label" : TrainingText.setThresholds(set) + "; any other";
         return start + " applies from a probability of " + NumberFormats.score(model.threshold())
                 + (model.predictsAtLeastOneLabel() ? "; otherwise the most probable one does" : "");
     }

@@ -1,5 +1,4 @@
 package org.parasift.cli.output;
-import org.parasift.classify.ParagraphClassifier;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.TopicSetting;

@@ -1,17 +1,17 @@
 package org.parasift.cli.output;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.parasift.train.internal.eval.RemovalNames;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.eval.RemovalNames;
 import org.parasift.train.internal.eval.Tuning;
 import org.parasift.train.internal.text.TextTable;
 
@@ -83,7 +83,6 @@ public final class TuningText {
                         : "");
     }
 
-
     /** Formats a target as it is written on the command line. */
     public static String option(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {
@@ -94,8 +93,8 @@ public final class TuningText {
 
     private String target(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {
-            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row " + names.dropped() + ", "
-                    + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row " + names.notDropped();
+            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row " + names.dropped()
+                    + ", " + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row " + names.notDropped();
         }
         return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision")
                 + " of at least " + percent(share(goal));
@@ -104,7 +103,6 @@ public final class TuningText {
     private static double share(Tuning.Goal goal) {
         return goal instanceof Tuning.MinKept kept ? kept.share() : ((Tuning.MinPrecision) goal).share();
     }
-
 
     /** Returns the formatted metrics by name, in the order of the table. Only a cleaner marks rows for review. */
     private Map<String, String> metrics(DecisionPolicy policy, Decisions counts) {
@@ -145,8 +143,8 @@ public final class TuningText {
         return tuning.supported() && !known
                 ? "bound     " + tuning.boundedMetric(names) + " is at least " + percent(target)
                         + " with 95% confidence" + "\nestimate  the figures in the table, which count all rows together"
-                : "estimate  all figures; the approximate lower bound on the " + tuning.boundedMetric(names)
-                        + " is " + percent(tuning.bound());
+                : "estimate  all figures; the approximate lower bound on the " + tuning.boundedMetric(names) + " is "
+                        + percent(tuning.bound());
     }
 
     private static String result(Tuning tuning, boolean own, boolean known) {

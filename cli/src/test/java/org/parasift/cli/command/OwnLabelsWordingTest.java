@@ -44,19 +44,25 @@ class OwnLabelsWordingTest {
 
     @Test
     void aModelWithoutALabelToRemoveShowsNoDecisions() {
-        assertThat(with("junk", "classify", ARTICLE, "--to=text")).contains(" ok ").doesNotContain("KEEP");
+        assertThat(with("junk", "classify", ARTICLE, "--to=text"))
+                .contains(" ok ")
+                .doesNotContain("KEEP");
         assertThat(with("junk", "explain", ARTICLE)).contains("ok, probability").doesNotContain("KEEP");
     }
 
     @Test
     void aLabelToRemoveOrAPhraseRuleBringsDecisions() {
-        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop-label=junk")).contains("KEEP", "DROP");
-        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop", "newsletter")).contains("KEEP");
+        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop-label=junk"))
+                .contains("KEEP", "DROP");
+        assertThat(with("junk", "classify", ARTICLE, "--to=text", "--drop", "newsletter"))
+                .contains("KEEP");
     }
 
     @Test
     void aLabelCalledSpamBringsNoDecisionsIntoText() {
-        assertThat(with("ham", "classify", ARTICLE, "--to=text")).contains("ham").doesNotContain("KEEP", "DROP");
+        assertThat(with("ham", "classify", ARTICLE, "--to=text"))
+                .contains("ham")
+                .doesNotContain("KEEP", "DROP");
         assertThat(with("ham", "explain", ARTICLE)).contains("ham").doesNotContain("KEEP", "DROP");
         assertThat(with("ham", "explain", ARTICLE, "--drop-label=spam")).contains("decision KEEP");
     }

@@ -120,7 +120,8 @@ class ModelChangesTest {
     /** Returns 120 different articles that end with the same sentence. */
     private static List<Article> withFooters() {
         List<String> countries = List.of(
-                "Iran", "Iraq", "Syria", "Russia", "China", "Egypt", "Turkey", "Israel", "Sudan", "Libya", "Yemen", "Mali");
+                "Iran", "Iraq", "Syria", "Russia", "China", "Egypt", "Turkey", "Israel", "Sudan", "Libya", "Yemen",
+                "Mali");
         List<Article> articles = new ArrayList<>();
         for (int i = 0; i < 120; i++) {
             String word = "" + (char) ('a' + i % 26) + (char) ('a' + i / 26);
@@ -218,7 +219,8 @@ class ModelChangesTest {
     }
 
     private static List<String> texts(Browser browser, String selector) throws InterruptedException {
-        return browser.value("[...document.querySelectorAll('" + selector + "')].map(one => one.textContent).join('\\n')")
+        return browser.value(
+                        "[...document.querySelectorAll('" + selector + "')].map(one => one.textContent).join('\\n')")
                 .lines()
                 .toList();
     }

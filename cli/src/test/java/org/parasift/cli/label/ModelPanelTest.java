@@ -118,7 +118,8 @@ class ModelPanelTest {
     void anExistingModelIsReplacedOnlyOnRequest() throws IOException, InterruptedException {
         Path labels = folder.resolve("site.csv");
         Path model = folder.resolve("site.psm");
-        Path crawl = Files.writeString(folder.resolve("talks.txt"), Stories.onTopic().getFirst().text());
+        Path crawl = Files.writeString(
+                folder.resolve("talks.txt"), Stories.onTopic().getFirst().text());
         // This model is even from a label file of the same name.
         Files.writeString(labels, StoryLossTest.conflictingLabels());
         Run.in(folder, "", "train", labels, "-o", model, "--anyway").succeeded();

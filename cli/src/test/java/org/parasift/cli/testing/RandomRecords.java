@@ -16,7 +16,8 @@ public final class RandomRecords {
     private static final List<String> VALUES =
             List.of("1.50E+2", "null", "\"x]}, \\\" y\"", "[1, {\"a\": []}]", "12345678901234567890", "\"\\u00e9\"");
 
-    private static final List<String> COMMENTS = List.of("// next,", "# [old], {new}", "// see \"key\":", "// 5\" disk");
+    private static final List<String> COMMENTS =
+            List.of("// next,", "# [old], {new}", "// see \"key\":", "// 5\" disk");
 
     private final Random random;
     private final StringBuilder input = new StringBuilder();

@@ -22,7 +22,6 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Parasift;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;

@@ -2,40 +2,14 @@ package org.parasift.train.corpus;
 
 import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.field.Field;
-import org.parasift.io.internal.field.FieldNames;
-import org.parasift.io.internal.field.RecordOptions;
-import org.parasift.io.internal.record.Ambiguity;
-import org.parasift.io.internal.record.ArticleNames;
-import org.parasift.io.internal.record.ArticleRows;
-import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
-import org.parasift.io.internal.record.SourceRecord;
-import org.parasift.io.internal.record.TableRow;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
-import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -113,8 +87,9 @@ final class LabelColumn {
                     "one label; to allow several, train with --multi-label");
         }
         if (scores.isFractional()) {
-            String reading =
-                    isMultiLabel ? "the labels with at least " + LabelScores.THRESHOLD : "the label with the highest one";
+            String reading = isMultiLabel
+                    ? "the labels with at least " + LabelScores.THRESHOLD
+                    : "the label with the highest one";
             notices.add("a dictionary of fractional scores, read as " + reading, file + ":" + line);
         }
         return isMultiLabel && !scores.isUnknown()

@@ -29,7 +29,6 @@ import org.parasift.io.internal.record.ArticleNames;
 import org.parasift.io.internal.record.ArticleRows;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
-import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.IoMessages;
@@ -37,7 +36,6 @@ import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * Reads and validates the labelled rows of a file. Rows without a text or label are skipped and reported, or rejected
@@ -211,7 +209,8 @@ final class LabelledRows {
         List<String> labels = cells.stream()
                 .filter(cell -> !cell.isEmpty() && !LabelColumn.MISSING.contains(cell))
                 .toList();
-        labelColumn.readNaAsRegion(cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels));
+        labelColumn.readNaAsRegion(
+                cells.stream().anyMatch(cell -> cell.contains(Regions.NA)) && Regions.areMostOf(labels));
         waiting.forEach(Runnable::run);
         Optional<Ambiguity> ambiguity = reader.ambiguity();
         if (features.isEmpty() && lists.size() == rows.size() && LineLabels.areOfLines(lists)) {

@@ -1,5 +1,4 @@
 package org.parasift.classify.internal.classifier;
-import org.parasift.classify.internal.parts.settings.LabelNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.classifier.ArticleAnalysis.Results;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.topic.TopicEvidence;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;

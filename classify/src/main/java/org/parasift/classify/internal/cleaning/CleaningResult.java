@@ -135,7 +135,6 @@ public final class CleaningResult extends CleanedArticle {
         return scoring;
     }
 
-
     private List<Cut> cutsInside(int paragraph) {
         List<Entry> own = segmentsByParagraph.get(paragraph);
         if (own.size() == 1) {

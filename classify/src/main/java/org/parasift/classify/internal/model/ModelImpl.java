@@ -34,7 +34,6 @@ import org.parasift.classify.internal.parts.words.StrongestTerms;
 import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.classify.internal.parts.words.WeightRanking;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 
@@ -314,7 +313,6 @@ public final class ModelImpl extends Model {
     public ModelImpl withLabelThresholds(List<Double> thresholds) {
         return with(decisions().with(new LabelThresholds(labelNames().reordered(thresholds))));
     }
-
 
     // Site templates
 

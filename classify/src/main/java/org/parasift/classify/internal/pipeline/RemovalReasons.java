@@ -52,7 +52,11 @@ public final class RemovalReasons {
      * @param isAdvertisement tests the unit's words, because the network has no output for advertisements
      */
     public static String of(
-            Verdict verdict, UnitPrediction prediction, List<String> dropLabels, String removed, BooleanSupplier isAdvertisement) {
+            Verdict verdict,
+            UnitPrediction prediction,
+            List<String> dropLabels,
+            String removed,
+            BooleanSupplier isAdvertisement) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }
@@ -74,7 +78,9 @@ public final class RemovalReasons {
                 && !RuleScorer.isEnding(prediction.scores().scorer())) {
             return ofLine(prediction.explain(verdict).reasons(), removed);
         }
-        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabels, removed);
+        return prediction.isDecidedByTopic()
+                ? OFF_TOPIC
+                : ofParagraph(prediction.explain(verdict), dropLabels, removed);
     }
 
     private static String ofUnrelated(UnrelatedScorer scorer, String removed) {
@@ -111,7 +117,9 @@ public final class RemovalReasons {
 
     private static String ofParagraph(Explanation explanation, List<String> dropLabels, String removed) {
         double sign = dropLabels.contains(explanation.label()) ? 1 : -1;
-        String general = removed.equals(BOILERPLATE) ? "no evidence that it belongs to the story" : "no evidence against " + removed;
+        String general = removed.equals(BOILERPLATE)
+                ? "no evidence that it belongs to the story"
+                : "no evidence against " + removed;
         String specific = "";
         double strongest = 0;
         double strongestSpecific = NOTABLE;

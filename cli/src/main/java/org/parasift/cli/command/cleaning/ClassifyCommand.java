@@ -15,7 +15,6 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.DocumentRun;
@@ -110,7 +109,8 @@ public final class ClassifyCommand extends ArticleCommand {
     private void classify(@Nullable OutputFiles files, boolean hasExport) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
         boolean coloured = files == null && console.isColoured();
-        TitledPredictions records = new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured, model.isCleaner()), hasExport);
+        TitledPredictions records =
+                new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured, model.isCleaner()), hasExport);
         if (files == null || files.records() == 0) {
             out.write(records.header(unit()));
         }
@@ -147,8 +147,7 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!segments, "--segments does not apply to a multi-label model");
         input.readFor(multiLabel.model().manifest());
         input.selectColumns(spec, console);
-        Supplier<String> settings =
-                () -> "classify " + input.text() + " " + ModelFingerprint.of(multiLabel.model());
+        Supplier<String> settings = () -> "classify " + input.text() + " " + ModelFingerprint.of(multiLabel.model());
         withOutputFiles(List.of(), settings, files -> {
             RecordOutput out = files == null ? console.out() : files.out(0);
             DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);

@@ -152,10 +152,11 @@ public final class ExplainCommand extends BaseCommand {
         modelLabels = read.labels();
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         if (isBrief && paragraph == null) {
-            return new ArticleSummary(classifier, model.isCleaner(),  wholeLines, console.helpWidth())::of;
+            return new ArticleSummary(classifier, model.isCleaner(), wholeLines, console.helpWidth())::of;
         }
         ContributionList contributions = new ContributionList(isBrief ? BRIEF_REASONS : reasons, !isOnTerminal);
-        return new ParagraphExplanations(classifier, model.isCleaner(),  wholeLines, paragraph, contributions, shortList())::of;
+        return new ParagraphExplanations(
+                classifier, model.isCleaner(), wholeLines, paragraph, contributions, shortList())::of;
     }
 
     private ContributionList shortList() {

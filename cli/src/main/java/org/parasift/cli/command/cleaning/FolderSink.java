@@ -189,7 +189,8 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     /** Writes a file that is named after an article, unless an interrupted run has finished it. */
-    private Written write(InputDocument.Text text, Entry entry, boolean isFinished, boolean omitted) throws IOException {
+    private Written write(InputDocument.Text text, Entry entry, boolean isFinished, boolean omitted)
+            throws IOException {
         hasSplitWrapper |= !whole.takes(text)
                 && text.origin().json().filter(FolderSink::followsWrapper).isPresent();
         RecordFile name = names.of(text);

@@ -35,7 +35,8 @@ record RecordCleaner(
         String cannotClean,
         boolean logsRemoved,
         @Nullable DuplicateMarks duplicates) {
-    private static final PredictionRecords PREDICTIONS = new PredictionRecords(PredictionFormat.JSONL, false, false, true);
+    private static final PredictionRecords PREDICTIONS =
+            new PredictionRecords(PredictionFormat.JSONL, false, false, true);
 
     /** Cleans a record. The file is its name in an output folder, or an empty string. */
     CleanedRecord clean(CleanedRecords records, InputDocument document, String file) {

@@ -201,7 +201,8 @@ public final class CompareCommand extends BaseCommand {
                 .map(names::standard)
                 .toList();
         List<String> scored = pair.isPresent() ? RemovalPredictions.LABELS : labels;
-        PairedComparison comparison = PairedComparison.of(scored, ofA, ofB, unit.of(corpus), seed).withSpamNamed(names.spam());
+        PairedComparison comparison =
+                PairedComparison.of(scored, ofA, ofB, unit.of(corpus), seed).withSpamNamed(names.spam());
         Optional<StoryLoss> story =
                 scored.equals(RemovalPredictions.LABELS) ? Optional.of(StoryLoss.of(ofA, ofB)) : Optional.empty();
         ObjectNode figures = comparison.toJson();
@@ -211,10 +212,7 @@ public final class CompareCommand extends BaseCommand {
         ScoresJson.addLeaked(figures, leaked);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(
-                console,
-                text(corpus, comparison, story, names, leftOut) + sentence + "\n",
-                () -> figures);
+        json.write(console, text(corpus, comparison, story, names, leftOut) + sentence + "\n", () -> figures);
     }
 
     /** A cleaner, and a model that is compared with a news model, is scored by what it removes. */

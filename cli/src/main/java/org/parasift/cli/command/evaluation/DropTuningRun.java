@@ -1,5 +1,4 @@
 package org.parasift.cli.command.evaluation;
-import org.parasift.train.internal.eval.RemovalNames;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
-
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
@@ -24,6 +22,7 @@ import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.eval.RemovalNames;
 import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.eval.Tuning;
 
@@ -103,7 +102,8 @@ record DropTuningRun(Tuning.Goal target, @Nullable Double review, UnitOption uni
     private static Model withLabelThreshold(Model model) {
         List<String> dropped = model.dropLabels();
         return dropped.size() == 1
-                ? ModelImpl.of(model).withThreshold(dropped.getFirst(), model.policy().drop())
+                ? ModelImpl.of(model)
+                        .withThreshold(dropped.getFirst(), model.policy().drop())
                 : model;
     }
 

@@ -185,7 +185,8 @@ public final class TuneCommand extends BaseCommand {
         MultiLabelCorpus corpus = columns.readMultiLabel(console, data, separator.value(), Optional.of(old.manifest()));
         EncoderMessages.encode(console, MultiLabelModelImpl.of(old).recipe(), corpus.texts());
         return search(LabelTrials.of(classifier, corpus, target.label()), target)
-                .ofLabel(threshold -> writer(classifier.withThreshold(target.label(), threshold).model()));
+                .ofLabel(threshold -> writer(
+                        classifier.withThreshold(target.label(), threshold).model()));
     }
 
     private TuningReport tune(TuningGoal given) throws IOException {
@@ -208,18 +209,22 @@ public final class TuneCommand extends BaseCommand {
         OfLabel target = resolved(given.ofLabel().get(), old.labels());
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
         return search(LabelTrials.of(classifier, corpus, target.label()), target)
-                .ofLabel(threshold -> writer(classifier.withThreshold(target.label(), threshold).model()));
+                .ofLabel(threshold -> writer(
+                        classifier.withThreshold(target.label(), threshold).model()));
     }
 
     private TuningReport tuneTopic(Model old, Corpus articles, OfLabel target) {
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
-        TopicTrial topic = new TopicTrial(old, ArticleCleaner.of(classifier), TopicTrial.articles(articles, List.of(old)));
+        TopicTrial topic =
+                new TopicTrial(old, ArticleCleaner.of(classifier), TopicTrial.articles(articles, List.of(old)));
         if (topic.relevant().ownThreshold().isEmpty()) {
             throw new NoModelException(model.shown()
                     + ": the labels are on whole articles, but the topic filter is off (expected a model with one)");
         }
         return search(target.label().equals(TopicTrial.ON_TOPIC) ? topic.relevant() : topic.others(), target)
-                .ofTopic(topic, threshold -> writer(classifier.topicThreshold(threshold).model()));
+                .ofTopic(
+                        topic,
+                        threshold -> writer(classifier.topicThreshold(threshold).model()));
     }
 
     private NoModelException withoutLabel(List<String> labels, String advice) {

@@ -30,7 +30,8 @@ import org.parasift.text.Article;
  * @param isCleaner whether the model is meant to remove text; otherwise it has no decisions to show
  * @param width the maximum length of a line
  */
-public record ArticleSummary(ParagraphClassifier classifier, boolean isCleaner, WholeLinesOption wholeLines, int width) {
+public record ArticleSummary(
+        ParagraphClassifier classifier, boolean isCleaner, WholeLinesOption wholeLines, int width) {
     private static final int PARAGRAPHS = 8;
     private static final String BIAS = "bias";
     private static final String INDENT = "     ";

@@ -234,7 +234,8 @@ class CleaningReportArticlesTest {
         browser.download("#selection .save[data-list=drop]", root.resolve("drop-ids.txt"));
         String command = browser.value("document.getElementById('command').textContent");
         assertThat(browser.complaints()).isEmpty();
-        Object[] words = Stream.of(command.substring(command.indexOf(" clean ") + 1).split(" ", -1))
+        Object[] words = Stream.of(
+                        command.substring(command.indexOf(" clean ") + 1).split(" ", -1))
                 .map(word -> word.endsWith("-ids.txt") ? root.resolve(word) : word)
                 .toArray();
         Run.in(root, "", words).succeeded();

@@ -132,7 +132,10 @@ class DoubtfulParagraphsTest {
     @Test
     void emptySectionsAreOmitted() throws IOException {
         String page = report(row(STORY));
-        assertThat(Pattern.compile("<h2>([^<]*)").matcher(page).results().map(heading -> heading.group(1).strip()))
+        assertThat(Pattern.compile("<h2>([^<]*)")
+                        .matcher(page)
+                        .results()
+                        .map(heading -> heading.group(1).strip()))
                 .containsExactly("All articles", "Kept articles", "Correct the result");
         assertThat(page).doesNotContain("Doubtful");
         assertThat(report(row(STORY, "A casino."))).doesNotContain("By site", "Most frequently", "<table");

@@ -99,12 +99,19 @@ class InputWithEditsTest {
         a.jsonl => A␊# next,␊X␊B␊            => A␊# next,␊B␊
         a.jsonl => X,␊A,␊B␊                  => A,␊B␊
         """)
-    void aRecordThatIsLeftOutTakesItsCommaAndNoComment(String name, String content, String cleaned)
-            throws IOException {
+    void aRecordThatIsLeftOutTakesItsCommaAndNoComment(String name, String content, String cleaned) throws IOException {
         Path out = root.resolve("out-" + name);
         String input = content.replaceAll("[ABX]", "{'id': '$0', 'text': 'Talks'}");
         Path dropped = write("ids", "X");
-        clean(write(name, input), "-o", out, "--removed", root.resolve("log"), "--drop-ids", dropped, "--skip-off-topic")
+        clean(
+                        write(name, input),
+                        "-o",
+                        out,
+                        "--removed",
+                        root.resolve("log"),
+                        "--drop-ids",
+                        dropped,
+                        "--skip-off-topic")
                 .succeeded();
         assertThat(read(out)).isEqualTo(cleaned.replaceAll("[AB]", "{'id': '$0', 'text': 'Talks', 'parasift': R}"));
         assertThat(restore(out)).isEqualTo(expand(input));

@@ -16,7 +16,6 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.features.internal.sparse.IdfTable;
 

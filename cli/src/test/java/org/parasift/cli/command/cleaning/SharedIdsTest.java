@@ -85,7 +85,8 @@ class SharedIdsTest {
     void theLibraryKeepsEveryArticleThatAQualifiedIdMayName() {
         ArticleCleaner cleaner = ArticleCleaner.builtIn().keepIds(List.of("a#twice:2", "7#rows:41"));
         assertThat(List.of("a", "7#row41", "b", "a#twice:3"))
-                .filteredOn(id -> !cleaner.clean(ParagraphSplitter.split(id, FOOTBALL)).isDroppedAsOffTopic())
+                .filteredOn(id ->
+                        !cleaner.clean(ParagraphSplitter.split(id, FOOTBALL)).isDroppedAsOffTopic())
                 .containsExactly("a", "7#row41");
     }
 

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelFingerprint;
 
 /** The commands on an article with a plain advertisement and plain gossip. */

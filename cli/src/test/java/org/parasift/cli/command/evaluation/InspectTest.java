@@ -1,5 +1,4 @@
 package org.parasift.cli.command.evaluation;
-import org.parasift.classify.ParagraphClassifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
 
 /** Describes and explains models with a user's own labels. */
@@ -44,7 +44,11 @@ class InspectTest {
     @Test
     void jsonHasTheWordsAndTheThresholds() throws IOException {
         Path strict = folder.resolve("strict.psm");
-        ModelFile.write(ParagraphClassifier.load(folder.resolve("sections.psm")).withThreshold("sport", 0.8).model(), strict);
+        ModelFile.write(
+                ParagraphClassifier.load(folder.resolve("sections.psm"))
+                        .withThreshold("sport", 0.8)
+                        .model(),
+                strict);
 
         JsonNode json = new ObjectMapper().readTree(run("inspect", strict, "--json", "--features", "2"));
         assertThat(json.at("/thresholds/sport").asDouble()).isEqualTo(0.8);

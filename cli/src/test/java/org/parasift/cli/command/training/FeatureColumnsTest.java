@@ -74,7 +74,9 @@ class FeatureColumnsTest {
                 a new text,world,5,city plan
                 a new text,world,5,city plan
                 """);
-        assertThat(succeed("predict", rows, "-m", model, "--most-doubtful=3").out().lines())
+        assertThat(succeed("predict", rows, "-m", model, "--most-doubtful=3")
+                        .out()
+                        .lines())
                 .hasSize(3)
                 .anyMatch(line -> line.contains(",95,"))
                 .anyMatch(line -> line.contains(",5,"));

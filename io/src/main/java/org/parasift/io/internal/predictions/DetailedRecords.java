@@ -1,5 +1,4 @@
 package org.parasift.io.internal.predictions;
-import org.parasift.classify.internal.cleaning.CleaningResult;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +11,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;

@@ -99,7 +99,8 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     /** A model that removes nothing has no decisions to show, unless phrase rules make some. */
     private boolean hasDecisions(CleanedArticle result) {
-        return reasons || (isCleaner && CleaningResult.of(result).scoring().model().isCleaner());
+        return reasons
+                || (isCleaner && CleaningResult.of(result).scoring().model().isCleaner());
     }
 
     private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit, boolean hasDecisions) {

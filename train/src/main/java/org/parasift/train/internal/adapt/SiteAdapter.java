@@ -128,14 +128,17 @@ public final class SiteAdapter {
             fresh.addAll(fold.after());
         }
         AdaptationEffect effect = compare(old, fresh, labelled, seed, names);
-        return Optional.of(alike.equals(old) ? effect : effect.withObjectionOf(compare(alike, fresh, labelled, seed, names)));
+        return Optional.of(
+                alike.equals(old) ? effect : effect.withObjectionOf(compare(alike, fresh, labelled, seed, names)));
     }
 
     /** The predictions of the original model, of that with the fold's topic correction, and of the fold's model. */
     private record FoldResult(List<Prediction> before, List<Prediction> alike, List<Prediction> after) {}
 
-    private AdaptationEffect compare(List<Prediction> old, List<Prediction> fresh, Corpus labelled, long seed, CleaningLabels names) {
-        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed).withSpamNamed(names.spam());
+    private AdaptationEffect compare(
+            List<Prediction> old, List<Prediction> fresh, Corpus labelled, long seed, CleaningLabels names) {
+        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed)
+                .withSpamNamed(names.spam());
         return AdaptationEffect.of(fresh, comparison, StoryLoss.of(old, fresh));
     }
 

@@ -1,5 +1,4 @@
 package org.parasift.train.internal.doubt;
-import org.parasift.features.internal.column.FeatureColumn;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleInput;
+import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Hashes;

@@ -1,6 +1,4 @@
 package org.parasift.train.internal.doubt;
-import org.parasift.classify.MultiLabelClassifier;
-import org.parasift.classify.ParagraphClassifier;
 
 import java.util.List;
 import java.util.Map;
@@ -8,7 +6,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelModel;
+import org.parasift.classify.ParagraphClassifier;
 
 /**
  * Measures how far a prediction is from changing, in log-odds: 0 at a threshold of the model, and more for a surer

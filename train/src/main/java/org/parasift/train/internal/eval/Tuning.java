@@ -107,7 +107,11 @@ public record Tuning(
         @Override
         public String text(RemovalNames names) {
             return String.format(
-                    Locale.ROOT, "least cost, %s for a lost row and %s for %s that stays", plain(fp), plain(fn), names.removed());
+                    Locale.ROOT,
+                    "least cost, %s for a lost row and %s for %s that stays",
+                    plain(fp),
+                    plain(fn),
+                    names.removed());
         }
 
         private static String plain(double cost) {

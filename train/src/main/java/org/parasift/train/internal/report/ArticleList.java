@@ -66,7 +66,9 @@ final class ArticleList {
                 .count();
         return Optional.of(full.view(heading)
                 .and("name", name)
-                .and("articles", Stream.concat(withText.stream(), withoutText.stream()).toList())
+                .and(
+                        "articles",
+                        Stream.concat(withText.stream(), withoutText.stream()).toList())
                 .and("incomplete", cut > 0 || withText.size() < count())
                 .unlessZero("cut", cut, "longer article")
                 .unlessZero("withoutText", withoutText.size())

@@ -61,7 +61,8 @@ final class RemovalSections {
             sections.add(shortened.view("Shortened articles").and("anchor", "shortened"));
         }
         if (emptied.count > 0) {
-            sections.add(emptied.view("Removals from articles with only " + terms.removed()).and("anchor", "largest-emptied"));
+            sections.add(emptied.view("Removals from articles with only " + terms.removed())
+                    .and("anchor", "largest-emptied"));
         }
         return List.copyOf(sections);
     }

@@ -1,5 +1,4 @@
 package org.parasift.train.internal.report;
-import org.parasift.train.internal.eval.RemovalNames;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.RemovalNames;
 import org.parasift.train.internal.html.Html;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.Outcome;
@@ -124,7 +124,10 @@ public record Report(
                 .and("curves", charts.curves())
                 .and("kinds", charts.kinds())
                 .and("sites", charts.sites())
-                .and("learning", learning.map(curve -> ChartSections.learning(curve, RemovalNames.of(model()).kept(), findings.storyKeptBySize())))
+                .and(
+                        "learning",
+                        learning.map(curve -> ChartSections.learning(
+                                curve, RemovalNames.of(model()).kept(), findings.storyKeptBySize())))
                 .and("features", new FeatureSection(this).view())
                 .and("duplicates", new DuplicateSection(this).view())
                 .and("errors", new ArticleSection(this).errors())

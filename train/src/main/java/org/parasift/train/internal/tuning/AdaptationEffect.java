@@ -33,7 +33,8 @@ public record AdaptationEffect(
         }
         PairedComparison.Difference f1 = comparison.f1();
         return f1.value() < 0
-                ? Optional.of(String.format(Locale.ROOT, "has a lower %s, %.3f instead of %.3f", comparison.metric(), f1.b(), f1.a()))
+                ? Optional.of(String.format(
+                        Locale.ROOT, "has a lower %s, %.3f instead of %.3f", comparison.metric(), f1.b(), f1.a()))
                 : Optional.empty();
     }
 }

@@ -72,7 +72,6 @@ public record CleaningLabels(LabelNames names) {
         return names.reordered(List.of(story(), spam()));
     }
 
-
     /** Returns a news model as it applies to data with these labels: it has the topic filter only if they allow it. */
     public Model fitting(Model model) {
         return named(isAboutGeopolitics() ? model : model.anySubject());

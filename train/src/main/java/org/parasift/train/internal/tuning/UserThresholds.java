@@ -1,7 +1,4 @@
 package org.parasift.train.internal.tuning;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.classify.internal.model.ModelImpl;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,7 +9,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelModel;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.math.weights.FixedThresholds;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 
 /**
  * The thresholds that a user sets, as {@link ParagraphClassifier#withThreshold} applies them.

@@ -138,7 +138,8 @@ class WordRankingTest {
                 .startsWith("goal")
                 .contains("striker")
                 .doesNotContain("the", "bank");
-        assertThatIllegalArgumentException().isThrownBy(() -> ParagraphClassifier.of(model).strongestWords("news"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ParagraphClassifier.of(model).strongestWords("news"));
     }
 
     @Test
@@ -146,13 +147,15 @@ class WordRankingTest {
         Model model = WordRanking.addTo(fit(VECTORS, TrainerSpec.USUAL), ROWS);
         assertThat(ParagraphClassifier.of(model).explainText(SECRET).reasons())
                 .anyMatch(reason -> reason.feature().equals("word:" + SECRET));
-        assertThat(words(ParagraphClassifier.of(model).strongestWords("sport"))).noneMatch(word -> word.contains(SECRET));
+        assertThat(words(ParagraphClassifier.of(model).strongestWords("sport")))
+                .noneMatch(word -> word.contains(SECRET));
     }
 
     @Test
     void theWeightsOfNaiveBayesAreComparedBetweenTheLabels() {
         Model model = WordRanking.addTo(fit("", TrainerSpec.parse("naive-bayes")), ROWS);
-        assertThat(words(ParagraphClassifier.of(model).strongestWords("weather"))).startsWith("rain");
+        assertThat(words(ParagraphClassifier.of(model).strongestWords("weather")))
+                .startsWith("rain");
     }
 
     @Test

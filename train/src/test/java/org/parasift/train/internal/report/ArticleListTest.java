@@ -39,9 +39,8 @@ class ArticleListTest {
         assertThat(view.get("articles"))
                 .asInstanceOf(list(View.class))
                 .isEqualTo(IntStream.range(0, 10_000)
-                        .mapToObj(rank -> rank < 3
-                                ? new Numbered(11_999 - rank).full()
-                                : new Numbered(11_999 - rank).brief())
+                        .mapToObj(rank ->
+                                rank < 3 ? new Numbered(11_999 - rank).full() : new Numbered(11_999 - rank).brief())
                         .toList());
     }
 }

@@ -215,7 +215,9 @@ class ArticleTuningRouteTest {
                         .recall())
                 .isEqualTo(0.5);
         assertThat(model.manifest().get("provenance.trainer")).startsWith("org.tribuo.");
-        assertThat(ParagraphClassifier.of(model).strongestWords("spam")).map(WordEffect::word).contains("mug");
+        assertThat(ParagraphClassifier.of(model).strongestWords("spam"))
+                .map(WordEffect::word)
+                .contains("mug");
 
         byte[] first = Files.readAllBytes(folder.resolve("m.psm"));
         run(base(), corpus(labelled(POLITICS, 0, 8, true)));

@@ -117,7 +117,8 @@ class ScratchRouteTest {
         assertThat(ModelFile.read(files.model()).manifest())
                 .containsAllEntriesOf(new ObjectMapper()
                         .convertValue(manifest, new com.fasterxml.jackson.core.type.TypeReference<>() {}));
-        assertThat(ParagraphClassifier.load(files.model()).strongestWords("spam")).isNotEmpty();
+        assertThat(ParagraphClassifier.load(files.model()).strongestWords("spam"))
+                .isNotEmpty();
     }
 
     @Test

@@ -52,9 +52,8 @@ public final class ArticleIds {
 
     /** Returns a test for the articles that a list selects. Their ids are not qualified, although those in the list may be. */
     public static Predicate<Article> listedIn(Collection<String> ids) {
-        Set<String> listed = ids.stream()
-                .flatMap(id -> Stream.of(id, withoutQualifier(id)))
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> listed =
+                ids.stream().flatMap(id -> Stream.of(id, withoutQualifier(id))).collect(Collectors.toUnmodifiableSet());
         return article -> Stream.concat(selecting(article.id()), Stream.of(withoutRow(article.id())))
                 .anyMatch(listed::contains);
     }
