@@ -1,4 +1,5 @@
 package org.parasift.cli.label;
+import org.parasift.classify.internal.classifier.ArticleContext;
 
 import java.io.IOException;
 import java.util.List;
@@ -136,7 +137,7 @@ final class SiteTraining implements AutoCloseable {
             return original;
         }
         if (adapter == null) {
-            adapter = new SiteAdapter(before.model(), sample());
+            adapter = new SiteAdapter(before.model(), sample().stream().map(ArticleContext::of).toList());
         }
         SiteAdapter site = adapter;
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));

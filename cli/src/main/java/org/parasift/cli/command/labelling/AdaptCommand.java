@@ -120,7 +120,7 @@ public final class AdaptCommand extends BaseCommand {
                 ? CleaningLabels.of(read)
                 : CleaningLabels.of(start);
         Model old = CleaningLabels.STANDARD.named(start);
-        SiteAdapter site = adapter(old, crawl);
+        SiteAdapter site = new SiteAdapter(old, crawl);
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles.size(), labelled, adapted));
         List<String> known = TrainedOn.leaked(ParagraphClassifier.of(old), labelled);
@@ -155,17 +155,11 @@ public final class AdaptCommand extends BaseCommand {
         if (!read.judgesSubject()) {
             throw CorpusChecks.withoutFilter(labelled, model.shown());
         }
-        Adaptation adapted = Adaptation.of(adapter(CleaningLabels.STANDARD.named(read), crawl), labelled, seed);
+        Adaptation adapted = Adaptation.of(new SiteAdapter(CleaningLabels.STANDARD.named(read), crawl), labelled, seed);
         String written = write(CleaningLabels.of(read).named(adapted.model()), to);
         console.describe(text(crawl.size(), labelled, adapted) + written, OptionValues.isDash(to));
     }
 
-    private static SiteAdapter adapter(Model start, List<UnlabelledArticle> crawl) {
-        return new SiteAdapter(
-                start,
-                crawl.stream().map(UnlabelledArticle::article).toList(),
-                crawl.stream().map(UnlabelledArticle::site).toList());
-    }
 
     /** Writes the model, and returns the lines that say so. */
     private String write(Model adapted, Path to) throws IOException {

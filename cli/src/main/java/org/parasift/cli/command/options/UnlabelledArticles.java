@@ -98,6 +98,6 @@ public final class UnlabelledArticles {
     private static UnlabelledArticle article(InputDocument.Text document, int number) {
         Article own = document.article();
         Article numbered = new Article("unlabelled " + number + " " + own.id(), own.text(), own.paragraphs());
-        return new UnlabelledArticle(numbered, document.labelledSite());
+        return new UnlabelledArticle(numbered, document.labelledSite(), document.title());
     }
 }

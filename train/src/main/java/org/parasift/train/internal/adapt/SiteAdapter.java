@@ -1,4 +1,6 @@
 package org.parasift.train.internal.adapt;
+import org.parasift.classify.ArticleInput;
+import java.util.stream.Stream;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,37 +40,28 @@ public final class SiteAdapter {
 
     private final Model model;
     private final ParagraphClassifier before;
+    private final List<ArticleInput> inputs;
     private final List<Article> articles;
     private final RecurringLines recurringLines;
     private final Map<Long, FineTuner> tunerBySeed = new HashMap<>();
 
-    /**
-     * Finds the lines that recur in a site's unlabelled articles.
-     *
-     * @throws IllegalArgumentException if the model cannot be adapted
-     */
-    public SiteAdapter(Model model, List<Article> articles) {
-        this(model, articles, Collections.nCopies(articles.size(), ""));
-    }
 
     /**
      * Finds the lines that recur in unlabelled articles, both in all of them and on each of their sites.
      *
-     * @param sites the site of each article, or an empty string
-     * @throws IllegalArgumentException if the model cannot be adapted, or the lists differ in size
+     * @throws IllegalArgumentException if the model cannot be adapted
      */
-    public SiteAdapter(Model model, List<Article> articles, List<String> sites) {
-        if (sites.size() != articles.size()) {
-            throw new IllegalArgumentException(sites.size() + " sites for " + articles.size() + " articles");
-        }
+    public SiteAdapter(Model model, List<? extends ArticleInput> crawl) {
         OldTreeModels.refuse(model);
         if (!FineTuner.supports(model) || !CleaningLabels.of(model).equals(CleaningLabels.STANDARD)) {
             throw new IllegalArgumentException("adaptation requires a network with the labels on-topic and spam");
         }
         this.model = model;
         this.before = ParagraphClassifier.of(model);
-        this.articles = List.copyOf(articles);
-        this.recurringLines = new RecurringLines(model, articles, sites);
+        this.inputs = List.copyOf(crawl);
+        this.articles = inputs.stream().map(ArticleInput::article).toList();
+        this.recurringLines = new RecurringLines(
+                model, articles, inputs.stream().map(ArticleInput::site).toList());
     }
 
     /**
@@ -152,8 +145,7 @@ public final class SiteAdapter {
 
     /** Counts the unlabelled paragraphs on which an adapted model decides differently. */
     int changedBy(Model adapted) {
-        List<ArticleContext> texts = articles.stream().map(ArticleContext::of).toList();
-        return DecisionChange.between(before, ParagraphClassifier.of(adapted), texts)
+        return DecisionChange.between(before, ParagraphClassifier.of(adapted), inputs)
                 .size();
     }
 

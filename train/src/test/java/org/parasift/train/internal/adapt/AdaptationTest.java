@@ -1,5 +1,7 @@
 package org.parasift.train.internal.adapt;
 
+import org.parasift.classify.internal.classifier.ArticleContext;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -83,6 +85,20 @@ class AdaptationTest {
         return ParagraphClassifier.of(model).classify(article).stream()
                 .map(Verdict::decision)
                 .toList();
+    }
+
+    @Test
+    void changesAreCountedWithTheTitlesThatCleaningReads() {
+        Model model = ParagraphClassifier.builtIn().model();
+        ArticleContext untitled = ArticleContext.of(Article.of(
+            "vague",
+            List.of(
+                    "Steel mills and wine growers met on Monday to discuss their prices.",
+                    "They hope that the contract will be signed this year.")));
+        ArticleContext titled = untitled.withTitle(() -> "Trade talks with the European Union");
+
+        assertThat(new SiteAdapter(model, List.of(untitled)).changedBy(model.anySubject())).isPositive();
+        assertThat(new SiteAdapter(model, List.of(titled)).changedBy(model.anySubject())).isZero();
     }
 
     @Test
@@ -176,11 +192,11 @@ class AdaptationTest {
     }
 
     private static Adaptation adapt(Model model, List<Article> site, Corpus labelled, long seed) {
-        return Adaptation.of(new SiteAdapter(model, site), labelled, seed);
+        return Adaptation.of(new SiteAdapter(model, site.stream().map(ArticleContext::of).toList()), labelled, seed);
     }
 
     private static Optional<PairedComparison> heldOut(Model model, List<Article> site, Corpus labelled, long seed) {
-        SiteAdapter adapter = new SiteAdapter(model, site);
+        SiteAdapter adapter = new SiteAdapter(model, site.stream().map(ArticleContext::of).toList());
         return adapter.effect(adapter.adapted(labelled, seed), labelled, seed).map(AdaptationEffect::comparison);
     }
 }
