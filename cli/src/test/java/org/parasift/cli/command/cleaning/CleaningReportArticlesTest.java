@@ -136,6 +136,15 @@ class CleaningReportArticlesTest {
     }
 
     @Test
+    void anArticleWithoutTextHasNoTopicProbability() throws IOException {
+        clean(write("in.csv", "id,text\nnone,\n" + Csv.line("talks", TALKS))).succeeded();
+        assertThat(root.resolve("report.html"))
+                .content()
+                .contains("Articles without text")
+                .containsOnlyOnce("title=\"Topic probability\"");
+    }
+
+    @Test
     void anArticleInAnIdListHasOnlyTheMarkThatChangesIt() throws IOException {
         Path in = write("in.csv", Samples.csv());
         clean(in, "--keep-ids", write("keep", "b"), "--drop-ids", write("drop", "c"))

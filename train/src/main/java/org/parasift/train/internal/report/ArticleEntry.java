@@ -30,9 +30,10 @@ record ArticleEntry(ReportedArticle reported, String url, boolean isKeptById, St
     /** Shorter paragraphs, such as bylines and dates, are not used as the lead if a longer one exists. */
     private static final int MIN_LEAD = 60;
 
-    /** Returns the probability by which the topic filter decided; empty if it is off or did not check the article. */
+    /** Returns the probability by which the topic filter decided; empty if it is off or had nothing to check. */
     OptionalDouble probability() {
-        return CleaningResult.of(reported.cleaned()).topicFilter().isPresent()
+        boolean hasText = !reported.cleaned().original().text().isBlank();
+        return hasText && CleaningResult.of(reported.cleaned()).topicFilter().isPresent()
                 ? reported.topic().probability()
                 : OptionalDouble.empty();
     }

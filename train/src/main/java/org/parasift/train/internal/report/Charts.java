@@ -141,7 +141,7 @@ final class Charts {
                 .toList();
         Plot plot = new Plot(
                 "Learning curve",
-                new Plot.Axis("training articles", -0.3, points.size() - 0.7, places, sizes),
+                new Plot.Axis("size of the training set", -0.3, points.size() - 0.7, places, sizes),
                 new Plot.Axis(curve.measure(), from, to, ticks, labels));
         List<double[]> line = new ArrayList<>();
         for (int i = 0; i < points.size(); i++) {
