@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.SentenceEncoder;
@@ -216,7 +217,8 @@ public final class Training {
     }
 
     /**
-     * Sets the probability from which the model predicts a label, as {@link ParagraphClassifier#withThreshold} does. The scores use it too.
+     * Sets the probability from which the model predicts a label, as {@link ParagraphClassifier#withThreshold} does.
+     * The scores use it too.
      *
      * @param label a label of the data
      * @param probability the probability at or above which the label is predicted

@@ -1,5 +1,4 @@
 package org.parasift.train;
-import org.parasift.classify.internal.classifier.ArticleContext;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +23,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template;
 import org.parasift.classify.WordEffect;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
@@ -138,7 +138,10 @@ class PrivateModelTest {
                 .toList();
         Corpus unlabelled = new Corpus("site", "site", false, List.of(), List.of(), new TreeMap<>(), 0);
 
-        var adapted = new SiteAdapter(ParagraphClassifier.builtIn().model(), site.stream().map(ArticleContext::of).toList()).adapted(unlabelled, 1);
+        var adapted = new SiteAdapter(
+                        ParagraphClassifier.builtIn().model(),
+                        site.stream().map(ArticleContext::of).toList())
+                .adapted(unlabelled, 1);
         Files.write(folder.resolve("adapted.psm"), ModelSections.bytes(adapted));
 
         assertThat(adapted.templates().list()).extracting(Template::match).contains(Template.Match.values());

@@ -1,5 +1,4 @@
 package org.parasift.cli.label;
-import org.parasift.classify.internal.classifier.ArticleContext;
 
 import java.io.IOException;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -137,7 +137,8 @@ final class SiteTraining implements AutoCloseable {
             return original;
         }
         if (adapter == null) {
-            adapter = new SiteAdapter(before.model(), sample().stream().map(ArticleContext::of).toList());
+            adapter = new SiteAdapter(
+                    before.model(), sample().stream().map(ArticleContext::of).toList());
         }
         SiteAdapter site = adapter;
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));

@@ -371,7 +371,6 @@ final class LabelledRows {
         }
     }
 
-    /** Fails on an unreadable record, unless the options are lenient. */
     /** Adds a row, and returns false if it is skipped. */
     private boolean add(DataRecord record, String article, int paragraph, Example.Metadata metadata) {
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));

@@ -160,7 +160,6 @@ public final class AdaptCommand extends BaseCommand {
         console.describe(text(crawl.size(), labelled, adapted) + written, OptionValues.isDash(to));
     }
 
-
     /** Writes the model, and returns the lines that say so. */
     private String write(Model adapted, Path to) throws IOException {
         ModelOutput.write(console, adapted, to);

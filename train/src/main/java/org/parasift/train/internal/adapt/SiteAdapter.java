@@ -1,18 +1,15 @@
 package org.parasift.train.internal.adapt;
-import org.parasift.classify.ArticleInput;
-import java.util.stream.Stream;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -44,7 +41,6 @@ public final class SiteAdapter {
     private final List<Article> articles;
     private final RecurringLines recurringLines;
     private final Map<Long, FineTuner> tunerBySeed = new HashMap<>();
-
 
     /**
      * Finds the lines that recur in unlabelled articles, both in all of them and on each of their sites.

@@ -1,7 +1,5 @@
 package org.parasift.train.internal.adapt;
 
-import org.parasift.classify.internal.classifier.ArticleContext;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.Recipe;
@@ -91,14 +90,16 @@ class AdaptationTest {
     void changesAreCountedWithTheTitlesThatCleaningReads() {
         Model model = ParagraphClassifier.builtIn().model();
         ArticleContext untitled = ArticleContext.of(Article.of(
-            "vague",
-            List.of(
-                    "Steel mills and wine growers met on Monday to discuss their prices.",
-                    "They hope that the contract will be signed this year.")));
+                "vague",
+                List.of(
+                        "Steel mills and wine growers met on Monday to discuss their prices.",
+                        "They hope that the contract will be signed this year.")));
         ArticleContext titled = untitled.withTitle(() -> "Trade talks with the European Union");
 
-        assertThat(new SiteAdapter(model, List.of(untitled)).changedBy(model.anySubject())).isPositive();
-        assertThat(new SiteAdapter(model, List.of(titled)).changedBy(model.anySubject())).isZero();
+        assertThat(new SiteAdapter(model, List.of(untitled)).changedBy(model.anySubject()))
+                .isPositive();
+        assertThat(new SiteAdapter(model, List.of(titled)).changedBy(model.anySubject()))
+                .isZero();
     }
 
     @Test
@@ -192,11 +193,13 @@ class AdaptationTest {
     }
 
     private static Adaptation adapt(Model model, List<Article> site, Corpus labelled, long seed) {
-        return Adaptation.of(new SiteAdapter(model, site.stream().map(ArticleContext::of).toList()), labelled, seed);
+        return Adaptation.of(
+                new SiteAdapter(model, site.stream().map(ArticleContext::of).toList()), labelled, seed);
     }
 
     private static Optional<PairedComparison> heldOut(Model model, List<Article> site, Corpus labelled, long seed) {
-        SiteAdapter adapter = new SiteAdapter(model, site.stream().map(ArticleContext::of).toList());
+        SiteAdapter adapter =
+                new SiteAdapter(model, site.stream().map(ArticleContext::of).toList());
         return adapter.effect(adapter.adapted(labelled, seed), labelled, seed).map(AdaptationEffect::comparison);
     }
 }
