@@ -47,7 +47,7 @@ class OwnLabelsWordingTest {
         assertThat(with("junk", "classify", ARTICLE, "--to=text"))
                 .contains(" ok ")
                 .doesNotContain("KEEP");
-        assertThat(with("junk", "explain", ARTICLE)).contains("ok, probability").doesNotContain("KEEP");
+        assertThat(with("junk", "explain", ARTICLE)).contains("ok, probability").doesNotContain("KEEP", "context:");
     }
 
     @Test
@@ -65,6 +65,13 @@ class OwnLabelsWordingTest {
                 .doesNotContain("KEEP", "DROP");
         assertThat(with("ham", "explain", ARTICLE)).contains("ham").doesNotContain("KEEP", "DROP");
         assertThat(with("ham", "explain", ARTICLE, "--drop-label=spam")).contains("decision KEEP");
+    }
+
+    @Test
+    void theReportOfAnEvaluationComparesAClassifierWithTheMostFrequentLabel() {
+        Path report = folder.resolve("ham.html");
+        with("ham", "evaluate", folder.resolve("ham-test.csv"), "--report", report);
+        assertThat(report).content().contains("most frequent label").doesNotContain("C4 line filter", "KEEP");
     }
 
     @Test

@@ -91,7 +91,9 @@ public final class ParagraphExplanations {
                 topic.isPresent() ? CleaningResult.of(own, CleaningRules.NONE.inWholeLines()) : filtered;
         CleaningResult cleaned = wholeLines.isSet() ? unfiltered : CleaningResult.of(own, CleaningRules.NONE);
         Map<Integer, String> segments = explainSegments(document, cleaned);
-        IntFunction<List<String>> around = context.of(article);
+        ModelImpl model = ModelImpl.of(classifier.model());
+        IntFunction<List<String>> around =
+                model.isNews() || model.recipe().readsLayout() ? context.of(article) : _ -> List.of();
         boolean isFiltered =
                 topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         // A single paragraph that passes the topic filter can still get its score from the topic.

@@ -3,6 +3,7 @@ package org.parasift.train.internal.metrics;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -70,6 +71,13 @@ public enum Baselines {
             return all;
         }
         return mostFrequent(labels, rows);
+    }
+
+    /** Returns the baseline with a name from {@link #applicable} or {@link #mostFrequent}. */
+    public static Function<Example, String> named(String name, List<String> labels, List<Example> rows) {
+        Map<String, Function<Example, String>> all = new TreeMap<>(applicable(labels, rows));
+        all.putAll(mostFrequent(labels, rows));
+        return Objects.requireNonNull(all.get(name), name);
     }
 
     /** Returns the baseline that suits any labels, by its name. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -15,8 +14,8 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.PairedComparison;
-import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.html.BarChart;
+import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.summary.BaseComparison;
 
 /**
@@ -153,8 +152,8 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
         }
         List<Prediction> rows = report.predictions();
         List<Example> examples = rows.stream().map(Prediction::example).toList();
-        List<Prediction> baseline = Objects.requireNonNull(
-                Predictions.ofBaselines(report.labels(), examples).get(best.getKey()));
+        List<Prediction> baseline =
+                Prediction.ofRule(report.labels(), examples, Baselines.named(best.getKey(), report.labels(), examples));
         PairedComparison paired =
                 PairedComparison.of(report.labels(), baseline, rows, SamplingUnits.of(report.corpus()), 1);
         return view.and("comparison", verdict(paired.isClear() && paired.f1().value() > 0 == own > other, own, other));
