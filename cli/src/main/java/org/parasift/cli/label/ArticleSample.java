@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.files.FileId;
 import org.parasift.text.Article;
 
 /** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
@@ -70,8 +71,11 @@ public final class ArticleSample {
         return named.values();
     }
 
-    /** Returns the name of a record on the page. */
+    /** Returns the name of a record on the page and in the label file, which has its subfolder. */
     static String name(InputDocument.Text document) {
-        return document.origin().folder() + document.id();
+        String id = document.ownId();
+        return id.startsWith(FileId.PATH_START)
+                ? id.substring(FileId.PATH_START.length())
+                : document.origin().folder() + id;
     }
 }

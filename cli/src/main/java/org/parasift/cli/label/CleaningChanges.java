@@ -40,6 +40,7 @@ final class CleaningChanges {
      * An article, as the page names it.
      *
      * @param number its index on the page, or -1 if it is not there
+     * @param id the id that selects it in {@code --keep-ids} and {@code --drop-ids}
      * @param heading its title, or else its first kept paragraph
      */
     record Name(int number, String id, String heading) {}
@@ -172,8 +173,8 @@ final class CleaningChanges {
         paragraphs += document.article().paragraphs().size();
         before = before.plus(cleaned.before);
         after = after.plus(cleaned.after);
-        String id = ArticleSample.name(document);
-        Name name = new Name(page.numberOf(id, document.article()), id, quote(heading(cleaned)));
+        int number = page.numberOf(ArticleSample.name(document), document.article());
+        Name name = new Name(number, document.id(), quote(heading(cleaned)));
         lost.add(name, cleaned.after, cleaned.before);
         gained.add(name, cleaned.before, cleaned.after);
     }

@@ -34,7 +34,7 @@ public final class Labelling {
     /** An undoable step: the article's previous rows and the paragraph that was selected. */
     private record Step(int article, int paragraph, List<Example> before) {}
 
-    /** What the user meant to drop: single paragraphs, or the article as a whole. */
+    /** What the user meant to drop: single paragraphs, or the article as a whole, or most of it at once. */
     private enum Scope {
         PARAGRAPH,
         ARTICLE
@@ -172,7 +172,10 @@ public final class Labelling {
      * labels are excluded from training and scoring.
      */
     synchronized void label(int article, int first, int last, String label, String kind, Sure sure) throws IOException {
-        Scope scope = last - first + 1 == articles.get(article).size() ? Scope.ARTICLE : Scope.PARAGRAPH;
+        int count = last - first + 1;
+        int size = articles.get(article).size();
+        boolean isBulk = count == size || (kind.isEmpty() && count > 1 && 2 * count >= size);
+        Scope scope = isBulk ? Scope.ARTICLE : Scope.PARAGRAPH;
         change(
                 article,
                 first,

@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.cli.internal.folder.StagedFile;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.LabelAgreement;
+import org.parasift.train.internal.tuning.TopicCounts;
 
 /**
  * Saves the adapted model, and tells the page what it changes. The user must confirm a model that scores worse, and the
@@ -78,7 +80,7 @@ public final class ModelSaving {
             last = new Comparison(model, compare(cleaners.apply(model), page));
         }
         ObjectNode answer = review(lesson).set("changes", last.json);
-        if (lesson.heldOut().flatMap(AdaptationEffect::objection).isPresent()
+        if (objection(model, lesson.heldOut()).isPresent()
                 && !request.path("anyway").asBoolean()) {
             return answer;
         }
@@ -98,15 +100,23 @@ public final class ModelSaving {
         return answer.put("model", file.toString()).put("command", output.command);
     }
 
+    /** Says what a model does worse in cross-validation, for its paragraphs or else for its topic filter. */
+    static Optional<String> objection(Model model, Optional<AdaptationEffect> heldOut) {
+        return heldOut.flatMap(AdaptationEffect::objection)
+                .or(() -> TopicCounts.of(model.manifest())
+                        .filter(counts -> counts.lostAfter() > counts.lostBefore())
+                        .map(counts -> "loses " + counts.lostAfter() + " of "
+                                + NumberFormats.count(counts.relevant(), "relevant article") + " instead of "
+                                + counts.lostBefore()));
+    }
+
     /** Says how the model scores, and which labels it has not learned. */
     private static ObjectNode review(SiteTraining.Lesson lesson) {
         Model model = lesson.classifier().model();
         boolean isClear =
                 lesson.heldOut().filter(effect -> effect.comparison().isClear()).isPresent();
         ObjectNode answer = JSON.createObjectNode()
-                .put(
-                        "objection",
-                        lesson.heldOut().flatMap(AdaptationEffect::objection).orElse(""))
+                .put("objection", objection(model, lesson.heldOut()).orElse(""))
                 .put("unknown", !isClear)
                 .put("leftOut", Integer.parseInt(model.manifest().getOrDefault(FineTuner.LEFT_OUT, "0")));
         ArrayNode missed = answer.putArray("missed");

@@ -21,7 +21,7 @@ function state(now) {
     by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
       + ', spam F1 is ' + digits(figure.after) + range + ' and ' + percent(figure.keptAfter) + ' of the story paragraphs are kept'
       + '. The original model scores ' + digits(figure.before) + ' and keeps ' + percent(figure.keptBefore) + '.'
-      + (hasGain(figure) ? '' : ' Your labels have not improved it in cross-validation yet.')
+      + (hasGain(figure) ? '' : hasLoss(figure) ? ' Your labels have lowered these scores so far.' : ' Your labels have not improved it in cross-validation yet.')
       + (now.accepted ? ' This is not an independent test: ' + grouped(now.accepted) + ' of ' + count(now.labels, 'label')
         + ' are suggestions that you accepted. To measure accuracy, label other articles with --blind.' : '');
     curve = curve.filter(point => point.articles < now.learned);
@@ -98,6 +98,10 @@ function mark(name, attributes, text) {
 function hasGain(figure) {
   return (figure.after > figure.before && digits(figure.after) !== digits(figure.before))
     || (figure.keptAfter > figure.keptBefore && percent(figure.keptAfter) !== percent(figure.keptBefore));
+}
+
+function hasLoss(figure) {
+  return hasGain({ before: figure.after, after: figure.before, keptBefore: figure.keptAfter, keptAfter: figure.keptBefore });
 }
 
 // Plots differences from the original model. The scores themselves also rise when the new articles are easier.

@@ -103,6 +103,29 @@ class ModelChangesTest {
     }
 
     @Test
+    void anArticleWithASharedIdIsNamedAsInTheListsOfClean() throws IOException, InterruptedException {
+        List<Article> articles = Stream.of(Stories.tradeTalks(), Stories.onTopic(), Stories.recipes())
+                .flatMap(List::stream)
+                .map(article -> new Article("same", article.text(), article.paragraphs()))
+                .toList();
+        write(articles);
+        try (LabelProcess label = LabelProcess.start(folder, "crawl.jsonl", "-osite.csv");
+                Browser browser = Browser.open(folder, label.link, 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            for (int number : List.of(0, 1, 2, 3, 8, 9, 10, 13)) {
+                open(browser, number, number == 0 ? "same" : "same (" + (number + 1) + ")");
+                String button = number < 4 ? "off-topic" : "relevant";
+                browser.click("#" + button);
+                browser.await("document.getElementById('" + button + "').ariaPressed === 'true'");
+            }
+            save(browser);
+            assertThat(ids(browser, "emptied"))
+                    .contains("same#crawl:1", "same#crawl:2")
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
     void aComparisonOfTheSampleAloneSaysSo() throws IOException, InterruptedException {
         write(Stories.onTopic());
         try (LabelProcess label = LabelProcess.start(folder, "crawl.jsonl", "-osite.csv", "--sample=2");

@@ -35,7 +35,8 @@ class ShortcutsTest {
     void relevantRestoresAStoryThatWasDroppedAsAWhole() throws IOException, InterruptedException {
         try (Served served = Served.start(labels(), FOOTBALL);
                 Browser browser = open(served)) {
-            for (String keys : List.of("o k r", "o k k k r", "x k r", "x k k k r", "e ArrowUp k r", "d d d d d r")) {
+            for (String keys :
+                    List.of("o k r", "o k k k r", "x k r", "x k k k r", "e ArrowUp k r", "k e r", "d d d d d r")) {
                 browser.value("choose(0)");
                 press(browser, keys);
                 assertThat(saved()).as(keys).isEqualTo("KKKKD");

@@ -19,6 +19,7 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.TemplateCoverage;
@@ -185,6 +186,7 @@ public final class LabelCommand extends BaseCommand {
                 : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
         ArticleSample articles = new ArticleSample(sample, site);
         input.selectColumns(spec, console);
+        input.qualifyIds(new IdCheck(true), console);
         try (InputDocuments documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }
