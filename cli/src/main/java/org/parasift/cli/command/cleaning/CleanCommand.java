@@ -194,7 +194,7 @@ public final class CleanCommand extends ArticleCommand {
         }
         if (page != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
-            options.report.write(console, page, read, Rerun.of(spec, run.isInPlace(), piped));
+            options.report.write(console, page, read, Rerun.of(spec, run.inPlaceLog(), piped));
         }
         details.ifPresent(text -> runSummary.tell(text, page != null, duplicates));
     }

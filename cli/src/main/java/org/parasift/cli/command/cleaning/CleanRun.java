@@ -12,6 +12,7 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.folder.FolderTarget;
 import org.parasift.cli.internal.folder.ReplacementPlan;
 import org.parasift.cli.internal.folder.StagedFiles;
+import org.parasift.cli.internal.recovery.InPlaceLog;
 import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.recovery.RecoveryFiles;
 import org.parasift.cli.internal.recovery.Rejects;
@@ -232,7 +233,13 @@ final class CleanRun {
                 target.name(), command.settings(), rejects == null ? "" : " rejects " + options.rejectsName);
     }
 
-    boolean isInPlace() {
+    /** Returns the log of a run in place, or else null. */
+    @Nullable
+    InPlaceLog inPlaceLog() {
+        return recovery.inPlace();
+    }
+
+    private boolean isInPlace() {
         return recovery.inPlace() != null;
     }
 

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.arguments.GivenArguments;
+import org.parasift.cli.internal.recovery.InPlaceLog;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.train.internal.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,28 +24,31 @@ final class Rerun {
     /**
      * Builds the command.
      *
-     * @param inPlace whether the run overwrote an input
+     * @param inPlace the log of a run that overwrote its input, or else null
      * @param piped whether it used standard input or output
      */
-    static RerunCommand of(CommandSpec command, boolean inPlace, boolean piped) {
+    static RerunCommand of(CommandSpec command, @Nullable InPlaceLog inPlace, boolean piped) {
         List<String> launcher = Launcher.current().words();
         List<String> words = new ArrayList<>(launcher);
         words.addAll(GivenArguments.without(
                 command, option -> Stream.of(option.names()).anyMatch(OMITTED::contains)));
         String line = ShellWords.line(words);
         boolean tooLong = line.length() > MAX_LENGTH;
+        String restore = inPlace == null
+                ? ""
+                : ShellWords.line(Stream.concat(launcher.stream(), inPlace.restoreArguments().stream())
+                                .toList()) + " && ";
         String caveat = "";
-        if (inPlace) {
-            caveat =
-                    "This run replaced its input. Put the original back first, with the parasift restore command that it printed.";
-        } else if (tooLong) {
+        if (tooLong) {
             caveat = "Replace … with the arguments of your run, which are too long to show.";
+        } else if (inPlace != null) {
+            caveat = "This run replaced its input, so the command first puts the original back.";
         } else if (piped) {
             caveat = "Add the pipes or redirections of your run.";
         }
         boolean customThreshold = command.commandLine().getParseResult().hasMatchedOption("--topic-threshold");
         return new RerunCommand(
-                tooLong ? ShellWords.line(launcher) + " clean …" : line,
+                restore + (tooLong ? ShellWords.line(launcher) + " clean …" : line),
                 unusedFile("keep-ids", line),
                 unusedFile("drop-ids", line),
                 customThreshold,

@@ -334,7 +334,11 @@ class CleaningReportPageTest {
     void cleaningInPlaceWarnsThatTheInputIsGone() throws IOException {
         Path in = Files.writeString(root.resolve("in.csv"), Samples.csv());
         Run.in(root, "", "clean", in, "-o", in, "--report", root.resolve("report.html"));
-        assertThat(root.resolve("report.html")).content().contains("This run replaced its input");
+        assertThat(root.resolve("report.html"))
+                .content()
+                .contains("This run replaced its input")
+                .containsPattern(
+                        "id=\"command\">[^<]*parasift restore [^<]*in.csv.parasift.removed &amp;&amp; [^<]*parasift clean ");
     }
 
     private String clean(String table, Object... options) throws IOException {
