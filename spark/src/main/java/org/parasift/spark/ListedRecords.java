@@ -10,7 +10,6 @@ import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
-import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -65,11 +64,11 @@ final class ListedRecords implements ArticleScan.RecordMapper {
                 .toList();
         throw new IOException("--drop-ids: " + NumberFormats.count(first.records, "record") + " have the id "
                 + MalformedDataException.quote(first.id) + " (expected an id that names one record"
-                + (examples.isEmpty() ? "" : ", such as " + RescueOptions.quoteFirst(examples)) + ")"
+                + (examples.isEmpty() ? "" : ", such as " + Rescue.quoteFirst(examples)) + ")"
                 + (others.isEmpty()
                         ? ""
                         : "; the same holds for " + NumberFormats.count(others.size(), "other id") + ": "
-                                + RescueOptions.quoteFirst(others))
+                                + Rescue.quoteFirst(others))
                 + "; nothing was written");
     }
 

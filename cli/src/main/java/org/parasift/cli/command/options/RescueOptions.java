@@ -23,7 +23,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Options that keep or drop single articles in place of the topic filter. */
 public final class RescueOptions {
-    private static final int MAX_SHOWN = 5;
 
     @Option(
             names = "--keep-ids",
@@ -100,15 +99,8 @@ public final class RescueOptions {
 
     private static void tell(Console console, String option, Set<String> ids) {
         if (!ids.isEmpty()) {
-            console.complain(
-                    option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: " + quoteFirst(ids));
+            console.complain(option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: "
+                    + Rescue.quoteFirst(ids));
         }
-    }
-
-    /** Lists the first few ids for a message. */
-    public static String quoteFirst(Collection<String> ids) {
-        List<String> shown =
-                ids.stream().limit(MAX_SHOWN).map(MalformedDataException::quote).toList();
-        return String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : "");
     }
 }

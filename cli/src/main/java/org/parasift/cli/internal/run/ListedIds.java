@@ -15,7 +15,6 @@ import org.parasift.io.internal.write.Rescue;
 
 /** Warns about the ids of {@code --keep-ids} and {@code --drop-ids} that name no record, or several. Not thread-safe. */
 final class ListedIds {
-    private static final int MAX_SHOWN = 5;
 
     private final Rescue rescue;
     private final Console console;
@@ -42,7 +41,7 @@ final class ListedIds {
                             : "only the first, and not " + MalformedDataException.quote(document.id()));
         } else if (!own.equals(document.id()) && rescue.drops(own)) {
             List<String> qualified = shared.computeIfAbsent(own, _ -> new ArrayList<>());
-            if (qualified.size() <= MAX_SHOWN) {
+            if (qualified.size() <= Rescue.MAX_SHOWN) {
                 qualified.add(document.id());
             }
         }
@@ -50,7 +49,7 @@ final class ListedIds {
             found.add(document.id());
             List<String> earlier = shared.remove(document.id());
             if (earlier != null) {
-                warnOfRepeat(document.id(), "only the file of that name, and not " + RescueOptions.quoteFirst(earlier));
+                warnOfRepeat(document.id(), "only the file of that name, and not " + Rescue.quoteFirst(earlier));
             }
         }
     }
@@ -66,16 +65,19 @@ final class ListedIds {
         Set<String> matched = new HashSet<>(found);
         matched.addAll(shared.keySet());
         RescueOptions.tellUnmatched(rescue, console, matched);
-        shared.keySet().stream().limit(MAX_SHOWN).map(this::describeNoDrop).forEach(console::complain);
-        if (shared.size() > MAX_SHOWN) {
-            console.complain(
-                    "--drop-ids: the same holds for " + NumberFormats.count(shared.size() - MAX_SHOWN, "other id"));
+        shared.keySet().stream()
+                .limit(Rescue.MAX_SHOWN)
+                .map(this::describeNoDrop)
+                .forEach(console::complain);
+        if (shared.size() > Rescue.MAX_SHOWN) {
+            console.complain("--drop-ids: the same holds for "
+                    + NumberFormats.count(shared.size() - Rescue.MAX_SHOWN, "other id"));
         }
     }
 
     private String describeNoDrop(String id) {
         return describe(
-                id, "none; list any of these instead: " + RescueOptions.quoteFirst(shared.getOrDefault(id, List.of())));
+                id, "none; list any of these instead: " + Rescue.quoteFirst(shared.getOrDefault(id, List.of())));
     }
 
     private static String describe(String id, String dropped) {

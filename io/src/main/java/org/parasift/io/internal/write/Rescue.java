@@ -15,10 +15,14 @@ import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.record.JsonObject;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
 @SuppressWarnings("serial") // the collections are serializable
 public final class Rescue implements Serializable {
+    /** The number of ids that a message lists. */
+    public static final int MAX_SHOWN = 5;
+
     /** Leaves every article to the topic filter. */
     public static final Rescue NONE = new Rescue(Set.of(), List.of(), Set.of());
 
@@ -85,6 +89,13 @@ public final class Rescue implements Serializable {
     /** Qualifies the ids that the id files have in that form, without knowing which ids repeat. */
     public IdQualifier qualifier() {
         return hasIds() ? IdQualifier.selecting(this::names) : IdQualifier.NONE;
+    }
+
+    /** Lists the first few ids for a message. */
+    public static String quoteFirst(Collection<String> ids) {
+        List<String> shown =
+                ids.stream().limit(MAX_SHOWN).map(MalformedDataException::quote).toList();
+        return String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : "");
     }
 
     private boolean keeps(String id) {
