@@ -114,7 +114,8 @@ public record TreePasses(Generation generation) implements PassFactory {
                 passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
             }
             if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-                passes.add(new RepeatPass(scorer, cleansOtherLanguages, MIN_DISTANT_REPEAT, model.settings()));
+                passes.add(new RepeatPass(
+                        scorer, cleansOtherLanguages, MIN_DISTANT_REPEAT, model.policy(), model.settings()));
             }
         }
         return List.copyOf(passes);

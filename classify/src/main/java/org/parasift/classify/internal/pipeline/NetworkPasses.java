@@ -48,7 +48,8 @@ public final class NetworkPasses implements PassFactory {
         }
         rescoring.add(new ErrorPagePass(scorer, switches.protectsShortItems()));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE, model.settings()));
+            rescoring.add(
+                    new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE, model.policy(), model.settings()));
         }
         rescoring.add(new EndingPass(scorer, model.settings()));
         rescoring.add(model.singleTextPass(scorer));

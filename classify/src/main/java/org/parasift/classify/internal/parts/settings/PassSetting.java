@@ -19,6 +19,9 @@ public enum PassSetting {
     /** The length from which a headline's copy after a bullet is dropped. By default, none is. */
     BULLETED_HEADLINE("repeat.bulleted-headline-characters"),
 
+    /** A copy of the line above is dropped unless it is among this many lines that are not prose. At 0, only a long copy is. */
+    TABLE_LINES("repeat.table-lines", 0),
+
     /** If 0, the scores for unrelated paragraphs serve only the topic filter. */
     REMOVES_UNRELATED("unrelated.enabled", 1),
 

@@ -1,9 +1,11 @@
 package org.parasift.classify.internal.pipeline.pass;
 
 import java.nio.CharBuffer;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.classify.Basis;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.markup.PlaceColumns;
 import org.parasift.classify.internal.parts.settings.PassSetting;
@@ -45,6 +47,7 @@ public final class RepeatPass implements Pass {
     private final boolean cleansOtherLanguages;
     private final int minDistantLength;
     private final double minBulletedLength;
+    private final Optional<DoubledLines> doubledLines;
     private final UnitScores scores;
     private final UnitPrediction candidate;
     private final Copies<CharBuffer> copies = new Copies<>();
@@ -56,14 +59,20 @@ public final class RepeatPass implements Pass {
      * Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole.
      *
      * @param minDistantLength the length from which a copy is dropped although it does not directly follow its original
-     * @param settings give the length from which the headline is also found after a bullet
+     * @param settings say whether the headline is also found after a bullet, and a short line below its original
      */
     public RepeatPass(
-            TextModelScorer textScorer, boolean cleansOtherLanguages, int minDistantLength, PassSettings settings) {
+            TextModelScorer textScorer,
+            boolean cleansOtherLanguages,
+            int minDistantLength,
+            DecisionPolicy policy,
+            PassSettings settings) {
         this.minBulletedLength = settings.get(PassSetting.BULLETED_HEADLINE);
         this.minDistantLength = minDistantLength;
         this.cleansOtherLanguages = cleansOtherLanguages;
         this.text = textScorer.text();
+        double tableLines = settings.get(PassSetting.TABLE_LINES);
+        this.doubledLines = tableLines > 0 ? Optional.of(new DoubledLines(text, policy, tableLines)) : Optional.empty();
         this.scores = new UnitScores(textScorer);
         OutputLayer outputLayer =
                 OutputLayer.logistic(textScorer.model().outputLayer().labels());
@@ -86,6 +95,7 @@ public final class RepeatPass implements Pass {
         while (next < table.size()) {
             next += originals[next] == next ? 1 : readCopy(originals[next], next, table);
         }
+        doubledLines.ifPresent(lines -> lines.find(table, originals, unit -> rescore(unit, table)));
         if (Double.isFinite(minBulletedLength)) {
             rescoreBulletedHeadlines(table);
         }
