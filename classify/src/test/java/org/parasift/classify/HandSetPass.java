@@ -74,6 +74,7 @@ final class HandSetPass {
                         List.of("fr"),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty())));
     }
 

@@ -71,6 +71,16 @@ class PassSettingsTest {
     }
 
     @Test
+    void onlyANewModelRemovesAShortCopyOfTheLineAbove() {
+        Model model = with(PassSetting.TABLE_LINES, 2);
+        String text = article("A fragile peace", "A fragile peace");
+
+        assertThat(reasons(cleaner(model), text)).containsExactly("repeats earlier text");
+        assertThat(reasons(cleaner(MODEL), text)).isEmpty();
+        assertThat(ModelSections.version(model)).isEqualTo(12);
+    }
+
+    @Test
     void aFirstSentenceMayReturnAsAKeyPoint() {
         String text = String.join("\n", STORY, TRAFFIC, "• " + STORY);
 

@@ -51,6 +51,7 @@ public record DevelopmentComparison(
                     FRESH,
                     ENGLISH_SITES,
                     new ParagraphSet("English page text", "pages-eval.csv", Rows.ALL_BY_SOURCE),
+                    new ParagraphSet("Content farms", "farms.csv", Rows.ALL),
                     OTHER_LANGUAGES,
                     MORE_SITES,
                     new StorySet("Statements", "statements.jsonl.xz", "article", 1, List.of(Layout.values())),

@@ -55,6 +55,7 @@ public final class UnrelatedData {
     private static final double ON_TOPIC = 0.8;
 
     private final List<Text> texts = new ArrayList<>();
+    private final List<TitledStory> titled = new ArrayList<>();
     private final WordingTexts wording = new WordingTexts();
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final Set<String> articles = new HashSet<>();
@@ -75,6 +76,11 @@ public final class UnrelatedData {
 
     List<Text> texts() {
         return texts;
+    }
+
+    /** Returns the real English articles that have a headline, with their boilerplate. */
+    List<TitledStory> titled() {
+        return titled;
     }
 
     /** Returns the English texts that train the word pairs. */
@@ -141,6 +147,10 @@ public final class UnrelatedData {
         Subject otherwise = political.contains(story.id()) ? Subject.POLITICS : Subject.ANY;
         Subject subject = isGeopolitics.test(article) ? Subject.GEOPOLITICS : otherwise;
         add(new Text(story.language(), subject, Source.UNLABELLED, story.id(), kept));
+        if (story.language().equals(LanguageDetector.ENGLISH) && !story.title().isBlank()) {
+            titled.add(new TitledStory(
+                    subject, article, kept.stream().map(Line::text).toList()));
+        }
     }
 
     private void addNotices(Sources sources) {

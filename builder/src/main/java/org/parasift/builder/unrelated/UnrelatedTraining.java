@@ -100,8 +100,9 @@ public final class UnrelatedTraining {
         });
         Regression article = inArticle.fit(settings, manifest);
         Regression transferred = article.plus(settings.number("unrelated.other-languages.article.offset"));
+        ContentWeights fromAll = content.fit(text -> true);
         return new UnrelatedModel(
-                content.fit(text -> true),
+                fromAll,
                 english.fit(article, settings, manifest),
                 otherLanguages.canFit()
                         ? Optional.of(otherLanguages.fit(transferred, settings, manifest))
@@ -110,7 +111,8 @@ public final class UnrelatedTraining {
                 Optional.empty(),
                 Optional.of(new WordingTraining(classifier, vectors, settings)
                         .fit(data.wordingTexts(), withoutFold, manifest)),
-                Optional.empty());
+                Optional.empty(),
+                new InsertedStoryTraining(classifier, fromAll, settings).fit(data.titled(), manifest));
     }
 
     /** Only English has enough real spam. In other languages, a regression would learn to recognize model-written text. */

@@ -35,6 +35,7 @@ public final class DevelopmentFiles {
     public static Path all(Path folder) throws IOException {
         write(folder, "fresh-articles.csv", HEADER + rows("fresh", "none") + rows("licensed", "MIT"));
         write(folder, "pages-eval.csv", HEADER + rows("eval", ""));
+        write(folder, "farms.csv", HEADER + rows("farm", ""));
         write(folder, "fresh-pages.csv", HEADER + rows("whole", ""));
         write(folder, "languages/sites-dev-labels.csv", HEADER + rows("other", ""));
         write(folder, "topics/topics-dev.jsonl.xz", topics());

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
+import org.parasift.classify.internal.parts.unrelated.Regression;
 import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.TaughtSpam;
@@ -43,14 +44,16 @@ public record NetworkParts(
     }
 
     private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
-        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD", "OFFT").noneMatch(file::has)) {
+        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD", "OFFT", "INSR").noneMatch(file::has)) {
             return null;
         }
         Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
         Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
         Optional<WordingModel> wording = readWording(file);
         Optional<OffTopicModel> offTopic = file.optional("OFFT", OffTopicModel::read);
-        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording, offTopic));
+        Optional<Regression> inserted = file.optional("INSR", Regression::read);
+        return file.required(
+                "UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording, offTopic, inserted));
     }
 
     private static Optional<WordingModel> readWording(ModelContainer file) {
@@ -76,6 +79,7 @@ public record NetworkParts(
             out.optional("WORD", unrelated.wording(), WordingModel::write);
             out.optional("TGHT", taughtRows(), TaughtSpam::write);
             out.optional("OFFT", unrelated.offTopic(), OffTopicModel::write);
+            out.optional("INSR", unrelated.insertedStory(), Regression::write);
         }
         out.optional("SNGL", Optional.ofNullable(singleTexts), SingleTextModel::write);
         out.optional("PAGE", Optional.ofNullable(pageTuning), PageTuning::write);
@@ -86,7 +90,10 @@ public record NetworkParts(
 
     /** Returns the oldest format version that has a network with these parts. */
     int formatVersion() {
-        if (taughtRows().isPresent() || (pageTuning != null && pageTuning.isOneWay())) {
+        if (taughtRows().isPresent()
+                || (pageTuning != null && pageTuning.isOneWay())
+                || (unrelated != null && unrelated.insertedStory().isPresent())
+                || settings.get(PassSetting.TABLE_LINES) > 0) {
             return 12;
         }
         if (hasOffTopic()) {

@@ -24,7 +24,11 @@ public final class RemovalReasons {
     private static final String OUTSIDE = "outside the main text of the page";
     private static final String NOTICE = "navigation, credit or notice";
     private static final String ADVERTISEMENT = "advertisement";
+    private static final String FITS_POORLY = "fits poorly with the rest of the article";
     private static final String WORDING = "wording typical of ";
+
+    /** The reason of a headline or link of another story. */
+    public static final String TEASER = "link to other stories";
 
     /** What a model with the standard labels removes. */
     public static final String BOILERPLATE = "boilerplate";
@@ -87,6 +91,9 @@ public final class RemovalReasons {
         if (scorer.isTaught()) {
             return taught(removed);
         }
+        if (scorer.isInsertedStory()) {
+            return FITS_POORLY;
+        }
         if (scorer.isPitch() && scorer.content() != Content.ADVERTISEMENT) {
             return "sales pitch, appeal or prompt";
         }
@@ -106,8 +113,8 @@ public final class RemovalReasons {
             return ADVERTISEMENT;
         }
         return switch (kind) {
-            case TEASER -> "link to other stories";
-            case BLURB -> "fits poorly with the rest of the article";
+            case TEASER -> TEASER;
+            case BLURB -> FITS_POORLY;
             case REPEAT -> "repeats earlier text";
             case BYLINE -> "byline or author note";
             case PROMO -> "subscription or sharing prompt";
@@ -173,7 +180,7 @@ public final class RemovalReasons {
             case "tag:nav", "class:menu", "class:tags", "class:contents", "phrase:any-menu" -> "navigation";
             case "tag:footer", "class:footer" -> "page footer";
             case "tag:aside", "class:sidebar" -> "sidebar";
-            case "class:related", "class:teaser", "phrase:more", "phrase:any-more" -> "link to other stories";
+            case "class:related", "class:teaser", "phrase:more", "phrase:any-more" -> TEASER;
             case "class:credit", "phrase:credit", "phrase:any-credit" -> "image or source credit";
             case "class:author", "phrase:author", "phrase:any-author" -> "byline or author note";
             case "tag:time", "class:date", "phrase:date", "phrase:any-date" -> "timestamp";
@@ -201,8 +208,7 @@ public final class RemovalReasons {
             case RuleScorer.ENDING -> "part of the boilerplate after the story";
             case RuleScorer.CARD -> "teaser card";
             case RuleScorer.CAPTIONED_IMAGE -> "image that repeats its caption";
-            case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" ->
-                "link to other stories";
+            case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" -> TEASER;
             case "line:credit", "shape:credit", "cues:credit", "cues:credit-share" -> "image or source credit";
             case "line:author", "cues:author", "cues:author-share" -> "byline or author note";
             case "line:note" -> "editor's note";
@@ -226,7 +232,7 @@ public final class RemovalReasons {
             case "shape:" -> "length or formatting typical of " + removed;
             case "position:" -> "position typical of " + removed;
             case "neighbours:", "runs:", "context:" -> "context typical of " + removed;
-            case "cohesion:", "meaning:", "passage:" -> "fits poorly with the rest of the article";
+            case "cohesion:", "meaning:", "passage:" -> FITS_POORLY;
             case "repetition:", "memory:" -> "repetition typical of " + removed;
             default -> "resembles " + removed;
         };

@@ -32,8 +32,8 @@ import org.parasift.features.internal.learned.Knowledge;
 public final class ModelSections {
     private static final String[] TAGS = {
         "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
-        "TOPV", "TOPX", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "WORD", "TGHT", "OFFT", "SNGL", "PAGE",
-        "PASS", "OMIT", "TMPL", "CALI", "POLI", "RULE", "THRS", "ALIA", "MANI", "NAME", "STRG", "GOLD"
+        "TOPV", "TOPX", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "WORD", "TGHT", "OFFT", "INSR", "SNGL",
+        "PAGE", "PASS", "OMIT", "TMPL", "CALI", "POLI", "RULE", "THRS", "ALIA", "MANI", "NAME", "STRG", "GOLD"
     };
 
     private static final int TEMPLATES_VERSION = 5;

@@ -108,11 +108,16 @@ final class Cohesion {
                 weight += length < MIN_VECTOR_LENGTH ? 0 : length * length;
             }
             if (weight > 0) {
-                int stem = recordUse(Tokenizer.hash(chars, start, Math.min(words.end(first), start + STEM)));
+                int stem = recordUse(stem(words, first, chars));
                 found.add(new Word(stem, Math.min(weight, MAX_WORD_WEIGHT), first > 0 && Chars.isUpper(chars[start])));
             }
         }
         return found;
+    }
+
+    private static long stem(ParagraphWords words, int subword, char[] chars) {
+        int start = words.start(subword);
+        return Tokenizer.hash(chars, start, Math.min(words.end(subword), start + STEM));
     }
 
     /** Records that the paragraph being read has a stem, and returns the stem's number. */
@@ -175,6 +180,26 @@ final class Cohesion {
                 Evidence.SIMILAR_TO_OPENING,
                 (Cosines.dot(own.vector, first.vector) + Cosines.dot(own.vector, second.vector)) / 2);
         describeRest(own, inputs);
+    }
+
+    /** Compares a paragraph with a line that is not in the story. Call {@link #describe} for that paragraph first. */
+    void describeHeadline(int index, ParagraphWords headline, char[] chars, Inputs inputs) {
+        BitSet inHeadline = new BitSet(stems.size());
+        for (int i = 0; i < headline.size(); i++) {
+            int stem = stems.find(stem(headline, i, chars));
+            if (stem >= 0) {
+                inHeadline.set(stem);
+            }
+        }
+        Summary own = summaries.get(index);
+        double shared = 0;
+        for (Word word : own.words) {
+            shared += inHeadline.get(word.stem) && firstUse[word.stem] == lastUse[word.stem] ? word.weight : 0;
+        }
+        float[] vector = vector(headline);
+        inputs.set(Evidence.SHARED_WITH_HEADLINE, StrictMath.log1p(shared));
+        inputs.set(Evidence.SIMILAR_TO_HEADLINE, Cosines.dot(own.vector, vector));
+        inputs.set(Evidence.HEADLINE_SIMILAR_TO_REST, Cosines.dot(vector, rest) / Cosines.length(rest));
     }
 
     /** Returns the paragraph that is nearest to an index in the story without paragraph {@code own}. */

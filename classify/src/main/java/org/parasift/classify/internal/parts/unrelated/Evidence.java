@@ -51,12 +51,24 @@ public enum Evidence {
     // The paragraph's wording scores, and the median pitch score of the other paragraphs, which is high in a speech.
     PITCH(Wording.PITCH),
     BOILERPLATE(Wording.BOILERPLATE),
-    STORY_PITCH(Group.STORY);
+    STORY_PITCH(Group.STORY),
+
+    // The removed line directly above, which may be the headline of an inserted story.
+    /** The weight of the words that the paragraph shares with that line, and with no other paragraph. */
+    SHARED_WITH_HEADLINE(Group.HEADLINE),
+    SIMILAR_TO_HEADLINE(Group.HEADLINE),
+    /** A link on the story's own topic often precedes a paragraph about the same detail. */
+    HEADLINE_SIMILAR_TO_REST(Group.HEADLINE),
+    /** 1 if the line above that one is removed too, as in a list of links. */
+    HEADLINE_IN_LIST(Group.HEADLINE);
 
     public static final List<Evidence> ALL = List.of(values());
 
     /** The number of inputs that the regressions outside a {@link WordingModel} store. */
     static final int WITHOUT_WORDING = ALL.indexOf(PITCH);
+
+    /** The number of inputs that the regressions of a {@link WordingModel} store. */
+    static final int WITHOUT_HEADLINE = ALL.indexOf(SHARED_WITH_HEADLINE);
 
     /** The feature that explanations add this input to. A content or wording score has none: it is split into words. */
     final String feature;
@@ -70,6 +82,7 @@ public enum Evidence {
     private static final class Group {
         static final String SHAPE = "shape:overall";
         static final String STORY = "unrelated:story";
+        static final String HEADLINE = "unrelated:headline";
         static final String COHESION = "cohesion:overall";
         static final String MEANING = "meaning:overall";
         static final String POSITION = "position:overall";

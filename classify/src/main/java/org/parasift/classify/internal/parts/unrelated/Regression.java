@@ -79,11 +79,20 @@ public final class Regression {
         return TreeNodes.rounded(Math.clamp(value, -LIMIT, LIMIT));
     }
 
+    /** Writes all inputs. */
+    public void write(ModelWriter to) throws IOException {
+        write(to, Evidence.ALL.size());
+    }
+
     /** Writes the first inputs. The others must have no weight. */
     void write(ModelWriter to, int inputs) throws IOException {
         to.writeDouble(bias);
         to.writeEach(inputs, i -> to.writeDouble(weights[i]));
         to.writeEach(inputs, i -> to.writeDouble(means[i]));
+    }
+
+    public static Regression read(ModelReader from) {
+        return read(from, Evidence.ALL.size());
     }
 
     static Regression read(ModelReader from, int inputs) {

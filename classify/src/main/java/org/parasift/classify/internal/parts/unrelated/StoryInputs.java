@@ -2,8 +2,11 @@ package org.parasift.classify.internal.parts.unrelated;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.regex.Pattern;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
@@ -39,6 +42,16 @@ public final class StoryInputs {
 
     /** Prose has up to this fraction of capitalized words. */
     private static final double MOST_NAMES = 0.5;
+
+    // A paragraph below a teaser is scored from this spam probability, in a story of this many paragraphs.
+    private static final double MIN_INSERTED_PROBABILITY = 0.05;
+    private static final int MIN_HOST_PARAGRAPHS = 5;
+
+    /** Unrelated texts reach this similarity by chance. It is a cosine of 0.2, on the scale of the inputs. */
+    private static final double CHANCE_SIMILARITY = 0.4;
+
+    /** A headline behind a label, such as "Read more:", has no body. Editors put it above the paragraph that it relates to. */
+    private static final Pattern LINK_LABEL = Pattern.compile("[^:|>»→]{0,20}[:|>»→]");
 
     private final ContentWeights weights;
     private final ParagraphWords words;
@@ -86,6 +99,45 @@ public final class StoryInputs {
         return suspects;
     }
 
+    /**
+     * Describes the paragraphs that may be the body of an inserted story. Each is directly below a teaser, and shares a word
+     * with it that the rest of the story lacks, or is closer to it in meaning.
+     *
+     * @param spamProbability gives the network's result for a paragraph of the page
+     * @param isTeaser tests whether a paragraph that is missing from the story was removed as a teaser
+     */
+    public List<Suspect> belowTeasers(
+            AnalyzedPage page, int[] story, IntToDoubleFunction spamProbability, IntPredicate isTeaser) {
+        BitSet below = new BitSet();
+        for (int i = 1; i < story.length && story.length >= MIN_HOST_PARAGRAPHS; i++) {
+            if (story[i - 1] < story[i] - 1
+                    && length(page, story[i]) >= MIN_LENGTH
+                    && spamProbability.applyAsDouble(story[i]) >= MIN_INSERTED_PROBABILITY
+                    && isTeaser.test(story[i] - 1)
+                    && !LINK_LABEL.matcher(page.paragraphText(story[i] - 1)).lookingAt()) {
+                below.set(i);
+            }
+        }
+        if (below.isEmpty()) {
+            return List.of();
+        }
+        List<Suspect> found = suspects(page, story, below::get).stream()
+                .filter(suspect -> below.get(suspect.position()) && continuesHeadline(suspect.inputs()))
+                .toList();
+        for (Suspect suspect : found) {
+            suspect.inputs()
+                    .setProbability(Evidence.NETWORK_SCORE, spamProbability.applyAsDouble(story[suspect.position()]));
+        }
+        return found;
+    }
+
+    /** A story paragraph may share no word with the others, so a poor fit alone is not enough. */
+    private static boolean continuesHeadline(Inputs inputs) {
+        return inputs.get(Evidence.SHARED_WITH_HEADLINE) > 0
+                || inputs.get(Evidence.SIMILAR_TO_HEADLINE)
+                        > Math.max(CHANCE_SIMILARITY, inputs.get(Evidence.SIMILAR_TO_REST));
+    }
+
     private void addSuspects(
             AnalyzedPage page, int[] story, Window window, IntPredicate requested, List<Suspect> into) {
         double[] soft = new double[story.length];
@@ -116,6 +168,12 @@ public final class StoryInputs {
             }
             describePosition(i, story.length, inputs);
             cohesion.describe(i, inputs);
+            int linesAbove = i == 0 ? 0 : story[i] - story[i - 1] - 1;
+            if (linesAbove > 0) {
+                words.read(page, story[i] - 1, story[i] - 1);
+                cohesion.describeHeadline(i, words, page.chars(), inputs);
+                inputs.set(Evidence.HEADLINE_IN_LIST, linesAbove > 1 ? 1 : 0);
+            }
             into.add(new Suspect(window.start() + i, inputs, readsSoft));
         }
     }

@@ -18,6 +18,7 @@ import org.parasift.features.internal.page.AnalyzedPage;
  * @param tuning what it has learned from a user's labels, for paragraphs in articles
  * @param wording finds pitches, and replaces the English regressions for single paragraphs; formats 8 and 9 have none
  * @param offTopic labels single paragraphs that are not about geopolitics; formats 8 to 10 have none
+ * @param insertedStory scores an English paragraph directly below a teaser; formats 8 to 11 have none
  */
 public record UnrelatedModel(
         ContentWeights content,
@@ -26,7 +27,8 @@ public record UnrelatedModel(
         List<String> languages,
         Optional<UnrelatedTuning> tuning,
         Optional<WordingModel> wording,
-        Optional<OffTopicModel> offTopic) {
+        Optional<OffTopicModel> offTopic,
+        Optional<Regression> insertedStory) {
 
     public UnrelatedModel {
         languages = List.copyOf(languages);
@@ -42,7 +44,8 @@ public record UnrelatedModel(
     /** Returns a copy that adds a correction to any that this model has. */
     public UnrelatedModel fineTuned(UnrelatedTuning further) {
         UnrelatedTuning sum = tuning.map(own -> own.plus(further)).orElse(further);
-        return new UnrelatedModel(content, english, otherLanguages, languages, Optional.of(sum), wording, offTopic);
+        return new UnrelatedModel(
+                content, english, otherLanguages, languages, Optional.of(sum), wording, offTopic, insertedStory);
     }
 
     /** Returns what fine-tuning adds to the log-odds of each paragraph of a story. */
@@ -70,12 +73,19 @@ public record UnrelatedModel(
 
     /** Returns a copy with a part that reads word pairs. */
     public UnrelatedModel withWording(WordingModel added) {
-        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, Optional.of(added), offTopic);
+        return new UnrelatedModel(
+                content, english, otherLanguages, languages, tuning, Optional.of(added), offTopic, insertedStory);
     }
 
     /** Returns a copy with another part for off-topic paragraphs, or with none. */
     public UnrelatedModel withOffTopic(Optional<OffTopicModel> other) {
-        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, wording, other);
+        return new UnrelatedModel(content, english, otherLanguages, languages, tuning, wording, other, insertedStory);
+    }
+
+    /** Returns a copy with a regression for inserted stories. */
+    public UnrelatedModel withInsertedStory(Regression added) {
+        return new UnrelatedModel(
+                content, english, otherLanguages, languages, tuning, wording, offTopic, Optional.of(added));
     }
 
     /** Splits the scores of the paragraph that was read last into its words and word pairs. */
@@ -100,7 +110,8 @@ public record UnrelatedModel(
                 languages,
                 tuning,
                 wording.map(WordingModel::withoutTopic),
-                Optional.empty());
+                Optional.empty(),
+                insertedStory);
     }
 
     /** Writes everything but the optional parts, which have their own sections. */
@@ -115,7 +126,8 @@ public record UnrelatedModel(
             Optional<Regressions> otherLanguages,
             Optional<UnrelatedTuning> tuning,
             Optional<WordingModel> wording,
-            Optional<OffTopicModel> offTopic) {
+            Optional<OffTopicModel> offTopic,
+            Optional<Regression> insertedStory) {
         return new UnrelatedModel(
                 ContentWeights.read(from),
                 Regressions.read(from),
@@ -123,6 +135,7 @@ public record UnrelatedModel(
                 from.readTexts("languages"),
                 tuning,
                 wording,
-                offTopic);
+                offTopic,
+                insertedStory);
     }
 }

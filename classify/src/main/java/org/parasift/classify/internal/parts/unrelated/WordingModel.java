@@ -36,19 +36,19 @@ public record WordingModel(
     /** Writes the contents of the section {@code WORD}. */
     public void write(ModelWriter to) throws IOException {
         weights.write(to);
-        inArticle.write(to, Evidence.ALL.size());
-        boilerplate.write(to, Evidence.ALL.size());
-        pitch.write(to, Evidence.ALL.size());
+        inArticle.write(to, Evidence.WITHOUT_HEADLINE);
+        boilerplate.write(to, Evidence.WITHOUT_HEADLINE);
+        pitch.write(to, Evidence.WITHOUT_HEADLINE);
         to.writeBoolean(softNews.isPresent());
         if (softNews.isPresent()) {
-            softNews.get().write(to, Evidence.ALL.size());
+            softNews.get().write(to, Evidence.WITHOUT_HEADLINE);
         }
         taught.writeOlder(to);
     }
 
     /** Reads the contents of the section {@code WORD}, given those of {@code TGHT}. */
     public static WordingModel read(ModelReader from, TaughtSpam taught) {
-        int inputs = Evidence.ALL.size();
+        int inputs = Evidence.WITHOUT_HEADLINE;
         return new WordingModel(
                 WordingWeights.read(from),
                 Regression.read(from, inputs),

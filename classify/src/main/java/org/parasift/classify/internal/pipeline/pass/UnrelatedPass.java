@@ -19,6 +19,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.layout.SourceRange;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
+import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
@@ -37,6 +38,7 @@ import org.parasift.classify.internal.pipeline.safeguard.Suspect;
 import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.Protection;
+import org.parasift.classify.internal.pipeline.score.RuleScorer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.score.UnrelatedScorer.Target;
@@ -164,8 +166,8 @@ public final class UnrelatedPass implements Pass {
     }
 
     /**
-     * Scores all paragraphs of a story, or only those that may get a notable probability. A paragraph may get two scores:
-     * as unrelated, and as a pitch.
+     * Scores all paragraphs of a story, or only those that may get a notable probability. A paragraph may get three scores:
+     * as unrelated, as a pitch, and as the body of an inserted story.
      */
     private List<UnrelatedScorer> scorers(UnitTable table, Story story, boolean scoresAll) {
         UnrelatedScorer.Reader reader = story.reader;
@@ -188,7 +190,8 @@ public final class UnrelatedPass implements Pass {
                 || !table.isOtherLanguage()
                 || model.languages().contains(table.language());
         suspects.removeIf(suspect -> !knowsLanguage && !isTaught.test(suspect.position()));
-        if (suspects.isEmpty() && likePitches.isEmpty()) {
+        List<StoryInputs.Suspect> belowTeasers = belowTeasers(table, story);
+        if (suspects.isEmpty() && likePitches.isEmpty() && belowTeasers.isEmpty()) {
             return List.of();
         }
 
@@ -209,7 +212,34 @@ public final class UnrelatedPass implements Pass {
             own.protect(Safeguards.protection(suspect, Guarded.PITCH, settings));
             scorers.add(own);
         }
+        for (StoryInputs.Suspect found : belowTeasers) {
+            UnrelatedScorer own = asInsertedStory(story, found);
+            own.setTuning(changes[found.position()]);
+            own.protect(Safeguards.protection(Suspect.at(form, found.position(), false), Guarded.INSERTED, settings));
+            scorers.add(own);
+        }
         return List.copyOf(scorers);
+    }
+
+    /** Finds the lines of English text that the network has scored, and that follow one of its teasers. */
+    private List<StoryInputs.Suspect> belowTeasers(UnitTable table, Story story) {
+        UnitLayout layout = table.layout();
+        if (story.reader.model().insertedStory().isEmpty() || layout == null || table.isOtherLanguage()) {
+            return List.of();
+        }
+        return inputs.belowTeasers(
+                story.reader.page(),
+                story.paragraphs,
+                unit -> isScoredLine(table.get(unit)) ? table.get(unit).scores.probability() : 0,
+                unit -> isTeaser(table.get(unit)) && !layout.layout().isSubheading(unit));
+    }
+
+    private static boolean isTeaser(Unit unit) {
+        return isScoredLine(unit) && unit.scores.scorer().kind(unit.index).equals(Optional.of(Output.TEASER));
+    }
+
+    private static boolean isScoredLine(Unit unit) {
+        return unit.basis == Basis.PARAGRAPH && !(unit.prediction.scores().scorer() instanceof RuleScorer);
     }
 
     private StoryForm form(UnitTable table, Story story, boolean opensSoftly) {
@@ -242,6 +272,14 @@ public final class UnrelatedPass implements Pass {
         Regression regression =
                 pitchRegression(story.reader.model()).plus(isWhole ? 0 : -settings.get(PassSetting.PITCH_PART));
         UnrelatedScorer scorer = new UnrelatedScorer(story.reader, Target.PITCH, regression, suspect.inputs());
+        scorer.select(paragraph, paragraph);
+        return scorer;
+    }
+
+    private static UnrelatedScorer asInsertedStory(Story story, StoryInputs.Suspect suspect) {
+        int paragraph = story.paragraphs[suspect.position()];
+        Regression regression = story.reader.model().insertedStory().orElseThrow();
+        UnrelatedScorer scorer = new UnrelatedScorer(story.reader, Target.INSERTED_STORY, regression, suspect.inputs());
         scorer.select(paragraph, paragraph);
         return scorer;
     }

@@ -16,6 +16,8 @@ public enum Guarded {
     /** {@code UnrelatedPass}, for a paragraph that is worded like a pitch, however well it fits its story. */
     PITCH,
 
+    /** {@code UnrelatedPass}, for a paragraph that may belong to the teaser above it. */
+    INSERTED,
     /** {@code SingleParagraphPass}, for a pitch without an article. */
     SINGLE,
 

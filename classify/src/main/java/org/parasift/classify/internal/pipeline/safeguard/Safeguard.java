@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pipeline.safeguard;
 
 import static org.parasift.classify.internal.pipeline.safeguard.Guarded.AD;
 import static org.parasift.classify.internal.pipeline.safeguard.Guarded.ENDING;
+import static org.parasift.classify.internal.pipeline.safeguard.Guarded.INSERTED;
 import static org.parasift.classify.internal.pipeline.safeguard.Guarded.NOTICE;
 import static org.parasift.classify.internal.pipeline.safeguard.Guarded.PITCH;
 import static org.parasift.classify.internal.pipeline.safeguard.Guarded.SINGLE;
@@ -41,8 +42,8 @@ enum Safeguard {
     ANY_NOTICE(suspect -> true, upTo(PassSetting.NOTICE), NOTICE),
 
     // The paragraph is not the author's running text.
-    MARKUP(Suspect::isSetApart, upTo(PassSetting.MARKUP), SOFT, NOTICE, AD, PITCH, ENDING),
-    HEADING(Suspect::isHeading, upTo(PassSetting.HEADING), SOFT, NOTICE, AD, PITCH),
+    MARKUP(Suspect::isSetApart, upTo(PassSetting.MARKUP), SOFT, NOTICE, AD, PITCH, INSERTED, ENDING),
+    HEADING(Suspect::isHeading, upTo(PassSetting.HEADING), SOFT, NOTICE, AD, PITCH, INSERTED),
     QUOTATION(Suspect::isQuotation, upTo(PassSetting.QUOTATION), SOFT, NOTICE, AD, PITCH),
     QUOTED_NAME(Suspect::startsWithQuotedName, upTo(PassSetting.QUOTED_NAME), SOFT, NOTICE, AD, PITCH),
     INTRODUCED(Suspect::isIntroduced, upTo(PassSetting.INTRODUCED), SOFT, NOTICE, AD, PITCH),
@@ -59,13 +60,14 @@ enum Safeguard {
     REPORTED_APPEAL(Suspect::isReportedAppeal, exactly(PassSetting.PITCH_ANY_TOPIC), SINGLE),
 
     // The story changes its topic on purpose, which excuses no advertisement.
-    ROUND_UP(Suspect::isInRoundUp, upTo(PassSetting.ROUND_UP), SOFT, NOTICE),
+    ROUND_UP(Suspect::isInRoundUp, upTo(PassSetting.ROUND_UP), SOFT, NOTICE, INSERTED),
     THIS_WEEK(Suspect::isUnderWeeklyTitle, upTo(PassSetting.THIS_WEEK), SOFT, NOTICE),
-    LIVE_BLOG(Suspect::isInLiveBlog, upTo(PassSetting.LIVE_BLOG), SOFT, NOTICE),
+    LIVE_BLOG(Suspect::isInLiveBlog, upTo(PassSetting.LIVE_BLOG), SOFT, NOTICE, INSERTED),
     SECTIONS(Suspect::isInStoryWithSections, upTo(PassSetting.SECTIONS), SOFT, NOTICE),
     OWN_SECTION(Suspect::isInSoftSection, upTo(PassSetting.OWN_SECTION), SOFT, NOTICE),
+    SUBHEADINGS(Suspect::isInStoryWithSubheadings, upTo(PassSetting.OWN_SECTION), INSERTED),
     SOFT_HEADLINE(Suspect::isUnderSoftHeadline, upTo(PassSetting.SOFT_HEADLINE), SOFT, NOTICE),
-    BULLET(Suspect::hasBullet, upTo(PassSetting.BULLET), SOFT, NOTICE, ENDING),
+    BULLET(Suspect::hasBullet, upTo(PassSetting.BULLET), SOFT, NOTICE, INSERTED, ENDING),
     BELOW_HEADING(Suspect::followsHeading, upTo(PassSetting.BELOW_HEADING), SOFT, NOTICE);
 
     private final Predicate<Suspect> condition;

@@ -13,6 +13,9 @@ public final class StoryForm {
     /** A longer first line is no title. */
     static final int MAX_TITLE = 120;
 
+    /** A short line among the first ones is a title or a caption, and no subheading. */
+    private static final int TOP_LINES = 3;
+
     /** A text with this many times is a live blog. An article may have two: for its publication and its update. */
     private static final int ENTRIES = 3;
 
@@ -45,6 +48,7 @@ public final class StoryForm {
             boolean hasWeekInTitle,
             boolean isLiveBlog,
             boolean hasSections,
+            boolean hasSubheadings,
             int firstSoftSection) {}
 
     /**
@@ -112,6 +116,7 @@ public final class StoryForm {
                 hasTitle(Wordlist.THIS_WEEK),
                 isLiveBlog(),
                 hasSections,
+                IntStream.range(TOP_LINES, story.length - 1).anyMatch(position -> Suspect.isSubheading(text(position))),
                 firstSoftSection);
     }
 

@@ -177,6 +177,10 @@ public final class Suspect {
         return story.entries().hasSections();
     }
 
+    boolean isInStoryWithSubheadings() {
+        return story.entries().hasSubheadings();
+    }
+
     /** Returns whether the paragraph follows a turn to soft news, such as "In sport,". */
     boolean isInSoftSection() {
         return position >= story.entries().firstSoftSection();
@@ -203,6 +207,10 @@ public final class Suspect {
     private static boolean isHeading(String line, int position) {
         return (line.length() < StoryForm.MAX_TITLE && line.endsWith("?"))
                 || isFragment(line, position == 0 ? StoryForm.MAX_TITLE : MAX_SUBHEADING);
+    }
+
+    static boolean isSubheading(String line) {
+        return isFragment(line, MAX_SUBHEADING);
     }
 
     private static boolean isFragment(String line, int maxLength) {

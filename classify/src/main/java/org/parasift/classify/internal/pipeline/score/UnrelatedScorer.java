@@ -47,7 +47,9 @@ public final class UnrelatedScorer implements UnitScorer {
         NOTICE,
 
         /** Advertisements, scams, appeals and prompts, on any topic. */
-        PITCH
+        PITCH,
+        /** The body of another story, below its headline. */
+        INSERTED_STORY
     }
 
     /** What the scorers of one page share. */
@@ -127,6 +129,11 @@ public final class UnrelatedScorer implements UnitScorer {
             return Content.NOTICE;
         }
         return inputs.isAdvertisement() ? Content.ADVERTISEMENT : Content.SOFT_NEWS;
+    }
+
+    /** Returns whether the paragraph is scored as the body of another story. */
+    public boolean isInsertedStory() {
+        return target == Target.INSERTED_STORY;
     }
 
     /** Returns whether the paragraph is scored as a pitch, or has the wording of one. */
