@@ -143,7 +143,7 @@ class MultilingualTopicTest {
     void theModelFileKeepsNameSubwordsAndLanguages() {
         byte[] bytes = ModelSections.bytes(MODEL);
         ModelImpl read = ModelImpl.of(ModelSections.parse(bytes));
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(12);
         assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
         assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
         assertThat(scoring(ParagraphClassifier.of(read), "крикет", RUSSIAN).topic())

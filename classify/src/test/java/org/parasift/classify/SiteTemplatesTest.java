@@ -181,7 +181,7 @@ class SiteTemplatesTest {
         ModelFile.write(model, bytes);
         assertThat(ByteBuffer.wrap(bytes.toByteArray()).getInt(8))
                 .as("format version")
-                .isEqualTo(11);
+                .isEqualTo(12);
         assertThat(ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()))
                         .templates()
                         .list())

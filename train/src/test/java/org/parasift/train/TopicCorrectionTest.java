@@ -117,7 +117,7 @@ class TopicCorrectionTest {
         Model trained = corrected(BUILT_IN, List.of(FOOTBALL), List.of(SANCTIONS, GERMAN));
         Model model = ModelFile.read(new ByteArrayInputStream(bytes(trained)));
         assertThat(bytes(model)).isEqualTo(bytes(trained));
-        assertThat(ModelImpl.of(model).engine().formatVersion()).isEqualTo(11);
+        assertThat(ModelImpl.of(model).engine().formatVersion()).isEqualTo(12);
         ModelImpl own = ModelImpl.of(model);
         for (Model variant :
                 List.of(own, own.withSubjectThreshold(0.9), own.withSubjectThreshold(0.001), own.compact(10))) {

@@ -120,7 +120,7 @@ class FineTuningTest {
         ModelImpl tuned =
                 BASE.fineTuned(random(1, 0.8)).orElseThrow().withGolden(List.of("Sign up for our newsletter"));
         byte[] bytes = ModelSections.bytes(tuned);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(11);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(12);
         assertThat(scores(ModelSections.parse(bytes))).isEqualTo(scores(tuned));
         assertThat(scores(TreeParts.withKnowledge(tuned, tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));

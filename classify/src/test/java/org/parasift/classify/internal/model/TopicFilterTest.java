@@ -115,7 +115,7 @@ class TopicFilterTest {
     void theModelFileKeepsThresholdAndFilter() {
         byte[] bytes = ModelSections.bytes(MODEL.withSubjectThreshold(0.3).anySubject());
         Model read = ModelSections.parse(bytes);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(12);
         assertThat(read.judgesSubject()).isFalse();
         assertThat(ModelImpl.of(read).topicModel().orElseThrow().threshold()).isEqualTo(0.3);
         assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
