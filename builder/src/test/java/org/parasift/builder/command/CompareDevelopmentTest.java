@@ -122,7 +122,7 @@ class CompareDevelopmentTest {
             assertThat(metric(set, "on-topic recall").path("conclusion").asText())
                     .isEqualTo("undecided");
         }
-        assertThat(result.path("sets")).hasSize(29);
+        assertThat(result.path("sets")).hasSize(30);
         assertThat(result.path("speed").findValuesAsText("unit")).containsExactly("MB/s", "MB/s", "ms");
     }
 

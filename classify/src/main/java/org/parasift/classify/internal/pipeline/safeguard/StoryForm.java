@@ -7,11 +7,15 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.parts.language.Letters;
+import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 
 /** The story around a {@link Suspect}, with the signs that it changes its topic on purpose. Owned by one thread. */
 public final class StoryForm {
     /** A longer first line is no title. */
     static final int MAX_TITLE = 120;
+
+    static final int MAX_SUBHEADING = 60;
 
     /** A short line among the first ones is a title or a caption, and no subheading. */
     private static final int TOP_LINES = 3;
@@ -70,6 +74,12 @@ public final class StoryForm {
         return new StoryForm(paragraphs, IntStream.range(0, count).toArray(), isSetApart, Outline.UNKNOWN);
     }
 
+    /** Returns whether a line is short and does not end a sentence, like a heading. */
+    static boolean isFragment(String line, int maxLength) {
+        return Letters.weightedLength(line.toCharArray(), 0, line.length()) <= maxLength
+                && !SentenceBoundaries.isTerminated(line, line.length());
+    }
+
     String text(int position) {
         return paragraphs.apply(story[position]);
     }
@@ -116,7 +126,8 @@ public final class StoryForm {
                 hasTitle(Wordlist.THIS_WEEK),
                 isLiveBlog(),
                 hasSections,
-                IntStream.range(TOP_LINES, story.length - 1).anyMatch(position -> Suspect.isSubheading(text(position))),
+                IntStream.range(TOP_LINES, story.length - 1)
+                        .anyMatch(position -> isFragment(text(position), MAX_SUBHEADING)),
                 firstSoftSection);
     }
 

@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.pipeline.safeguard;
 
 import java.util.regex.Pattern;
-import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.unrelated.Content;
@@ -10,7 +9,6 @@ import org.parasift.classify.internal.parts.unrelated.StoryPitches;
 
 /** A paragraph that a pass takes for spam. It has the condition of each {@code Safeguard}, in the order of the table. */
 public final class Suspect {
-    private static final int MAX_SUBHEADING = 60;
     private static final int MAX_SECTION_NAME = 30;
 
     // The lengths of a hard-wrapped line.
@@ -196,7 +194,9 @@ public final class Suspect {
 
     /** Returns whether the paragraph follows a line that is short enough to name a section. */
     boolean followsHeading() {
-        return position > 1 && story.followsStory(position) && isFragment(story.text(position - 1), MAX_SECTION_NAME);
+        return position > 1
+                && story.followsStory(position)
+                && StoryForm.isFragment(story.text(position - 1), MAX_SECTION_NAME);
     }
 
     /** Returns whether an English text uses the first or second person outside quotations. */
@@ -206,16 +206,7 @@ public final class Suspect {
 
     private static boolean isHeading(String line, int position) {
         return (line.length() < StoryForm.MAX_TITLE && line.endsWith("?"))
-                || isFragment(line, position == 0 ? StoryForm.MAX_TITLE : MAX_SUBHEADING);
-    }
-
-    static boolean isSubheading(String line) {
-        return isFragment(line, MAX_SUBHEADING);
-    }
-
-    private static boolean isFragment(String line, int maxLength) {
-        return Letters.weightedLength(line.toCharArray(), 0, line.length()) <= maxLength
-                && !SentenceBoundaries.isTerminated(line, line.length());
+                || StoryForm.isFragment(line, position == 0 ? StoryForm.MAX_TITLE : StoryForm.MAX_SUBHEADING);
     }
 
     private boolean startsWithMark() {
