@@ -10,10 +10,10 @@ from ._errors import JavaNotFoundError, ParasiftError, ProcessError
 from ._runtime import INSTALL_JAVA, find_java
 
 _JAR = Path(__file__).with_name("parasift.jar")
-_CLIENT_OPTIONS = (
-    "-XX:-UsePerfData",  # a killed process would leave its counters in a temporary file
-    "-Dfile.encoding=UTF-8",  # for argument files, even if JAVA_TOOL_OPTIONS names another encoding
-)
+_NO_COUNTERS = "-XX:-UsePerfData"  # a killed process would leave its counters in a temporary file
+_UTF8 = "-Dfile.encoding=UTF-8"  # for argument files, even if JAVA_TOOL_OPTIONS names another encoding
+# A later Java may lack an option. For the program itself, JvmOptions omits such options.
+_HELPER_OPTIONS = ("-XX:+IgnoreUnrecognizedVMOptions", _NO_COUNTERS, _UTF8)
 _LAUNCHER_VARIABLES = ("JAVA_OPTS", "PARASIFT_JAVA_OPTS")
 _JVM_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 # The boot class loader opens a large jar 18 ms faster.
@@ -26,13 +26,13 @@ def command(arguments: Sequence[str], properties: Sequence[str] = (), *, input_b
 
     By default, the size of the input is that of the files that the arguments name.
     """
-    options = [*_CLIENT_OPTIONS, *properties, *_chosen_options(arguments, input_bytes)]
+    options = [_UTF8, *properties, *_chosen_options(arguments, input_bytes)]
     return [find_java(), *options, *_user_options(_LAUNCHER_VARIABLES), "-jar", str(_JAR), *arguments]
 
 
 def class_command(name: str, arguments: Sequence[str], options: Sequence[str] = ()) -> list[str]:
     """Returns the command line that runs one of the jar's short helper programs."""
-    return [find_java(), *_CLIENT_OPTIONS, *options, "-cp", str(_JAR), name, *arguments]
+    return [find_java(), *_HELPER_OPTIONS, *options, "-cp", str(_JAR), name, *arguments]
 
 
 def model_command(name: str) -> list[str]:
@@ -50,7 +50,7 @@ def _chosen_options(arguments: Sequence[str], input_bytes: int | None) -> list[s
     """Asks the jar's class JvmOptions. If that cannot run, the program reports the cause."""
     variables = {name: value for name, value in environment().items() if name not in _JVM_VARIABLES}
     variables["PARASIFT_USER_OPTIONS"] = " ".join(_user_options(_LAUNCHER_VARIABLES + _JVM_VARIABLES))
-    properties = ["-Dparasift.cache=BY_USER"]
+    properties = ["-Dparasift.cache=BY_USER", f"-Dparasift.option={_NO_COUNTERS}"]
     if input_bytes is not None:
         properties.append(f"-Dparasift.inputBytes={input_bytes}")
     program = class_command("org.parasift.cli.launch.JvmOptions", arguments, [*_QUICK_START, *properties])

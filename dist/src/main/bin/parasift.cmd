@@ -9,7 +9,7 @@ rem JvmOptions prints the JVM's options, one per line. The user's own must not a
 setlocal
 set PARASIFT_USER_OPTIONS=%JAVA_OPTS% %PARASIFT_JAVA_OPTS% %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS%
 for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS OPTIONS) do set "%%V="
-set CHOOSE="%JAVA%" -Xlog:disable -XX:-UsePerfData -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dparasift.cache=BY_JAR_FIRST "-Xbootclasspath/a:%PROGRAM%" -cp "%PROGRAM%" org.parasift.cli.launch.JvmOptions %*
+set CHOOSE="%JAVA%" -XX:+IgnoreUnrecognizedVMOptions -Xlog:disable -XX:-UsePerfData -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dparasift.cache=BY_JAR_FIRST "-Xbootclasspath/a:%PROGRAM%" -cp "%PROGRAM%" org.parasift.cli.launch.JvmOptions %*
 rem The variable is expanded only by the inner shell, so that a quote or parenthesis in an argument cannot end the loop's list.
 for /f "delims=" %%L in ('%%CHOOSE%%') do call set OPTIONS=%%OPTIONS%% "%%L"
 endlocal & set OPTIONS=%OPTIONS%

@@ -50,8 +50,8 @@ choose_options() {
         property=$2
         shift 2
         # The boot class loader opens a large jar 18 ms faster.
-        exec "$java" -Xlog:disable -XX:-UsePerfData -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$property" \
-            "-Xbootclasspath/a:${class_path%%:*}" -cp "$class_path" org.parasift.cli.launch.JvmOptions "$@" 2>/dev/null
+        exec "$java" -XX:+IgnoreUnrecognizedVMOptions -Xlog:disable -XX:-UsePerfData -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+            "$property" "-Xbootclasspath/a:${class_path%%:*}" -cp "$class_path" org.parasift.cli.launch.JvmOptions "$@" 2>/dev/null
     ) || { options=; check_version; }
 }
 
@@ -76,7 +76,9 @@ find_memo() {
     real_java=$(readlink -f "$java") || return 1
     # A wrapper has no release file, and may start another Java next time.
     key=$(cat "${real_java%/bin/java}/release" && LC_ALL=C TZ=UTC0 ls -Lln "$1" && shift && shape "$@") || return 1
-    key=$(printf %s "$real_java $user_options $key" | cksum)
+    # A container's memory limit sets the default size of the heap.
+    read -r memory </sys/fs/cgroup/memory.max || read -r memory </sys/fs/cgroup/memory/memory.limit_in_bytes || memory=
+    key=$(printf %s "$real_java $memory $user_options $key" | cksum)
     memo=${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/parasift/options/$((${key%%[!0-9]*} % 256))
 } 2>/dev/null
 

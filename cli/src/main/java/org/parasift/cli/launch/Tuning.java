@@ -28,8 +28,7 @@ enum Tuning {
             // The property tells the Python client when to replace a process whose input has grown.
             List.of("-XX:TieredStopAtLevel=1", "-Dparasift.tunedBelow=" + InputSize.LARGE),
             "-XX:+UseSerialGC",
-            // The JVM would warn if a small heap cannot hold a young generation of this size.
-            List.of("-XX:MaxNewSize=32m", "-Xlog:gc+ergo=off:stderr")),
+            Heap.SMALL_YOUNG),
 
     LONG(
             List.of(
@@ -46,7 +45,7 @@ enum Tuning {
                     "-XX:Tier4MinInvocationThreshold=2000",
                     "-XX:Tier4CompileThreshold=120000"),
             "-XX:+UseSerialGC",
-            List.of()),
+            Heap.DEFAULT),
 
     /** Prediction spends its time in a few loops, which should be optimized early. */
     PREDICTING(
@@ -57,27 +56,42 @@ enum Tuning {
                     "-XX:-UseProfiledLoopPredicate"),
             "-XX:+UseSerialGC",
             // Its objects die young, and the system has to clear every new page of a large young generation.
-            SHORT.heap),
+            Heap.SMALL_YOUNG),
 
-    /** Training allocates large arrays. They go straight into the old generation, and the heap grows only as needed. */
-    TRAINING(
-            List.of(),
-            "-XX:+UseSerialGC",
-            List.of(
-                    "-XX:MaxNewSize=64m",
-                    "-XX:MinHeapFreeRatio=10",
-                    "-XX:PretenureSizeThreshold=1m",
-                    "-Xlog:gc+ergo=off:stderr")),
+    TRAINING(List.of(), "-XX:+UseSerialGC", Heap.LARGE_ARRAYS),
 
     /** On a small table, the quick compiler alone saves a quarter to a third of the time. */
-    SHORT_TRAINING(List.of("-XX:TieredStopAtLevel=1"), "-XX:+UseSerialGC", TRAINING.heap),
+    SHORT_TRAINING(List.of("-XX:TieredStopAtLevel=1"), "-XX:+UseSerialGC", Heap.LARGE_ARRAYS),
 
-    SPARK(List.of(), "-XX:+UseParallelGC", List.of()),
+    SPARK(List.of(), "-XX:+UseParallelGC", Heap.DEFAULT),
 
     /** JMH passes the options on to the JVMs that it measures, which keep Java's defaults. */
-    BENCHMARK(List.of(), null, List.of()),
+    BENCHMARK(List.of(), null, Heap.DEFAULT),
 
-    OTHER(List.of(), "-XX:+UseSerialGC", List.of());
+    OTHER(List.of(), "-XX:+UseSerialGC", Heap.DEFAULT);
+
+    /** How the serial collector divides the heap. */
+    private enum Heap {
+        DEFAULT,
+        SMALL_YOUNG,
+        /** Large arrays go straight into the old generation, and the heap grows only as needed. */
+        LARGE_ARRAYS;
+
+        /**
+         * Java gives the young generation a third of the heap, and these options may only lower that. In a small heap, they would
+         * leave no old generation, and Java would not start.
+         */
+        List<String> options(long heapBytes) {
+            long defaultYoungMegabytes = (heapBytes / 3) >> 20;
+            if (this == SMALL_YOUNG && defaultYoungMegabytes >= 32) {
+                return List.of("-XX:MaxNewSize=32m");
+            }
+            if (this == LARGE_ARRAYS && defaultYoungMegabytes >= 64) {
+                return List.of("-XX:MaxNewSize=64m", "-XX:MinHeapFreeRatio=10", "-XX:PretenureSizeThreshold=1m");
+            }
+            return List.of();
+        }
+    }
 
     /** Training and evaluation do more work per byte than cleaning, so the optimizing compiler pays off sooner. */
     private static final long SMALL_FOR_TRAINING = 8 << 20;
@@ -92,10 +106,9 @@ enum Tuning {
 
     private final @Nullable String collector;
 
-    @SuppressWarnings("ImmutableEnumChecker") // from List.of
-    private final List<String> heap;
+    private final Heap heap;
 
-    Tuning(List<String> compiler, @Nullable String collector, List<String> heap) {
+    Tuning(List<String> compiler, @Nullable String collector, Heap heap) {
         this.compiler = compiler;
         this.collector = collector;
         this.heap = heap;
@@ -141,8 +154,8 @@ enum Tuning {
         if (collector != null && !user.choosesCollector()) {
             wanted.add(collector);
             if (!user.choosesGenerations()) {
-                wanted.addAll(heap);
-                if ((this == LONG || this == PREDICTING || heap.equals(TRAINING.heap)) && largePagesNeedRequest()) {
+                wanted.addAll(heap.options(user.heapBytes()));
+                if ((this == LONG || this == PREDICTING || heap == Heap.LARGE_ARRAYS) && largePagesNeedRequest()) {
                     wanted.add("-XX:+UseTransparentHugePages"); // up to 10% faster random access to the weights
                 }
             }

@@ -112,6 +112,7 @@ class JvmOptionsTest {
             SHORT,    -XX:-TieredCompilation,     -XX:TieredStopAtLevel=1
             SHORT,    -XX:NewRatio=1,             -XX:MaxNewSize=32m
             SHORT,    -XX:MaxNewSize=1g,          -XX:MaxNewSize=32m
+            SHORT,    -Xmn1g,                     -XX:MaxNewSize=32m
             SHORT,    -XX:+UseG1GC,               -XX:MaxNewSize=32m
             LONG,     -XX:MaxInlineLevel=9,       -XX:MaxInlineLevel=6
             TRAINING, -Xmx1g -XX:+UseG1GC -ea,    -XX:+UseSerialGC
@@ -122,9 +123,9 @@ class JvmOptionsTest {
             SPARK,    "-XX:+UseZGC",              -XX:+UseParallelGC
             """)
     void theUsersOptionsWin(Tuning tuning, String chosen, String omitted) {
-        UserOptions unrelated = new UserOptions("-Xmx1g -Dmail=a@b -XX:+UseMaximumCompactionOnSystemGC");
+        UserOptions unrelated = user("-Xmx1g -Dmail=a@b -XX:+UseMaximumCompactionOnSystemGC");
         assertThat(tuning.options(unrelated)).contains(omitted);
-        assertThat(tuning.options(new UserOptions(chosen))).doesNotContain(omitted);
+        assertThat(tuning.options(user(chosen))).doesNotContain(omitted);
     }
 
     @ParameterizedTest
@@ -136,7 +137,31 @@ class JvmOptionsTest {
         "-Xmx1g, false"
     })
     void theUserMayControlClassSharing(String option, boolean expected) {
-        assertThat(new UserOptions(option).choosesClassCache()).isEqualTo(expected);
+        assertThat(user(option).choosesClassCache()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            SHORT,    4096, -Xmx96m,                  true
+            SHORT,    4096, -Xmx95m,                  false
+            TRAINING, 4096, -Xmx192M,                 true
+            TRAINING, 4096, -Xmx64m,                  false
+            TRAINING, 4096, -Xmx65536k,               false
+            TRAINING, 4096, -Xmx67108864,             false
+            TRAINING, 4096, -Xmx8g -Xmx64m,           false
+            TRAINING, 4096, -XX:MaxHeapSize=64m,      false
+            TRAINING, 4096, -XX:MaxRAM=128m,          false
+            TRAINING, 4096, -XX:MaxRAMPercentage=0.5, false
+            TRAINING, 4096, -XX:MaxRAMPercentage=75,  true
+            TRAINING, 64,   -XX:MaxRAMPercentage=75,  false
+            TRAINING, 64,   '',                       false
+            TRAINING, 64,   -Xmx1g,                   true
+            """)
+    void theYoungGenerationIsLimitedOnlyInAHeapThatHasRoomForIt(
+            Tuning tuning, long defaultMegabytes, String options, boolean expected) {
+        List<String> chosen = tuning.options(new UserOptions(options, defaultMegabytes << 20));
+        assertThat(chosen.stream().anyMatch(option -> option.contains("MaxNewSize")))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -147,6 +172,10 @@ class JvmOptionsTest {
         assertThat(printedFor(Redirect.PIPE))
                 .contains("-Xlog:all=warning:stderr")
                 .doesNotContain(QUICK);
+    }
+
+    private static UserOptions user(String options) {
+        return new UserOptions(options, 4L << 30);
     }
 
     private static List<String> printedFor(Redirect input) throws IOException {

@@ -79,7 +79,8 @@ public final class CommonFeatures {
 
     /** Starts to load the public vocabulary, so that it is ready when the data has been read. */
     public static void preload() {
-        ForkJoinPool.commonPool().execute(VectorTable::builtIn);
+        // Unlike execute, submit prints no stack trace. Training meets the same failure and reports it.
+        var _ = ForkJoinPool.commonPool().submit(() -> VectorTable.builtIn());
     }
 
     private static boolean beginsArticle(List<Example> rows, int row) {
