@@ -51,6 +51,9 @@ import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
+import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.markup.MarkupTraining;
+import org.parasift.train.internal.topic.OwnTopicTraining;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -197,6 +200,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.parasift.train.internal.scratch");
+
+    @ArchTest
+    static final ArchRule commandsTrainThroughRoutes = noClasses()
+            .that()
+            .resideInAPackage("org.parasift.cli.command..")
+            .should()
+            .dependOnClassesThat(belongToAnyOf(SiteAdapter.class, OwnTopicTraining.class, MarkupTraining.class));
 
     @ArchTest
     static final ArchRule formatLibrariesLiveInIoOnly = noClasses()

@@ -30,13 +30,13 @@ class TrainLayersTest {
             ".internal.solver .internal.tribuo .fit .tribuo .internal.fit .internal.settings",
             // A training run.
             ".internal.tuning .internal.finetune .internal.calibration .internal.options .internal.result",
-            ".internal.scratch .internal.route .internal.summary",
+            ".internal.scratch .internal.adapt .internal.topic .internal.markup .internal.route .internal.summary",
             // Thresholds for a precision or recall.
             ".internal.threshold",
             // The entry points.
             "",
             // The work of single commands, which the entry point must not use.
-            ".internal.adapt .internal.topic .internal.markup .internal.html .internal.report");
+            ".internal.html .internal.report");
 
     /** The entry point only passes a user's trainer in, and its model out. */
     @ArchTest

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.MultiLabelModel;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.AtomicFile;
@@ -19,12 +18,8 @@ public final class ModelOutput {
         write(console, file, out -> ModelFile.write(model, out));
     }
 
-    /** Does the same for a multi-label model. */
-    public static void write(Console console, MultiLabelModel model, Path file) throws IOException {
-        write(console, file, model::write);
-    }
-
-    private static void write(Console console, Path file, AtomicFile.Content model) throws IOException {
+    /** Does the same for a model of any other kind. */
+    public static void write(Console console, Path file, AtomicFile.Content model) throws IOException {
         if (OptionValues.isDash(file)) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             model.writeTo(bytes);

@@ -252,7 +252,7 @@ public final class TuneCommand extends BaseCommand {
     }
 
     private ModelWriter writer(MultiLabelModel tuned) {
-        return file -> ModelOutput.write(console, tuned, file);
+        return file -> ModelOutput.write(console, file, tuned::write);
     }
 
     /** Writes the model if it may be, and then the summary. */

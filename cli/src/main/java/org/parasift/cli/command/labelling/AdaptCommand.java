@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
@@ -17,23 +16,19 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticle;
 import org.parasift.cli.command.options.UnlabelledArticles;
-import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.adapt.Adaptation;
-import org.parasift.train.internal.adapt.SiteAdapter;
-import org.parasift.train.internal.data.ArticleLabels;
-import org.parasift.train.internal.data.CorpusChecks;
-import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.route.AdaptedModel;
+import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.CleaningLabels;
-import org.parasift.train.internal.tuning.LabelAgreement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -99,65 +94,63 @@ public final class AdaptCommand extends BaseCommand {
         List<UnlabelledArticle> crawl = labels == null
                 ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())
                 : UnlabelledArticles.read(console, unlabelled, columns);
-        List<Article> articles = crawl.stream().map(UnlabelledArticle::article).toList();
-        if (articles.size() < MIN_ARTICLES) {
-            String found = NumberFormats.count(articles.size(), "article");
+
+        if (crawl.size() < MIN_ARTICLES) {
+            String found = NumberFormats.count(crawl.size(), "article");
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
         Corpus given = labels == null ? Corpus.EMPTY : columns.read(console, labels);
-        if (given.standalone() && ArticleLabels.nameTopics(given)) {
-            correctFilter(read, crawl, given, to);
-            return;
-        }
-        CorpusChecks.requireArticles(given);
-        Model start = model.forLabels(read, given, console);
-        Corpus spelled = given.spelledLike(start.labels());
-        CorpusChecks.requireLabels(
-                spelled, start.labels(), "the model", "; --drop-label says which of two other labels is spam");
-        Corpus labelled = CleaningLabels.of(start).standard(spelled);
-        // The labelling page writes the standard labels, which must not rename a model.
-        CleaningLabels names = CleaningLabels.of(start).equals(CleaningLabels.STANDARD)
-                ? CleaningLabels.of(read)
-                : CleaningLabels.of(start);
-        Model old = CleaningLabels.STANDARD.named(start);
-        SiteAdapter site = new SiteAdapter(old, crawl);
-        Adaptation adapted = Adaptation.of(site, labelled, seed);
-        StringBuilder text = new StringBuilder(text(articles.size(), labelled, adapted));
-        List<String> known = TrainedOn.leaked(ParagraphClassifier.of(old), labelled);
-        Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed, names);
-        effect.ifPresentOrElse(
-                found -> text.append("\nheld out  by article, before and after")
-                        .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
-                        .append("\n\n")
-                        .append(ComparisonText.of(found.comparison(), found.story(), names, "before", "after")),
-                () -> text.append("warning   the model was not evaluated: that requires at least ")
-                        .append(Adaptation.LEAST_HELD_OUT)
-                        .append(" distinct labelled articles that did not train the original model\n"));
-        if (!labelled.counted().isEmpty()) {
-            text.append(LabelAgreementText.of(
-                    new LabelAgreement(adapted.model(), labelled.counted()),
-                    new LabelAgreement(old, labelled.counted()),
-                    "before"));
-        }
-        Optional<String> objection = effect.flatMap(AdaptationEffect::objection);
-        boolean toOut = OptionValues.isDash(to);
+        StartingModel base = new StartingModel(read, model.shown(), List.of());
+        AdaptedModel adapted = Routes.site(base, crawl, given, () -> model.forLabels(read, given, console), seed)
+                .train(Progress.NONE);
+
+        StringBuilder text = new StringBuilder(describe(crawl.size(), adapted));
+        adapted.comparison().ifPresent(comparison -> text.append(describe(comparison, adapted.names())));
+        Optional<String> objection = adapted.objection();
         if (objection.isPresent() && !anyway) {
             text.append("wrote     nothing: the model ").append(objection.get()).append(" (--anyway writes it)\n");
             exitCode = ExitCode.BAD_INPUT;
         } else {
-            text.append(write(names.named(adapted.model()), to));
+            text.append(write(adapted.model(), to));
         }
-        console.describe(text.toString(), toOut);
+        console.describe(text.toString(), OptionValues.isDash(to));
     }
 
-    /** Labels on whole articles leave the paragraph model as it is, so only the filter is cross-validated. */
-    private void correctFilter(Model read, List<UnlabelledArticle> crawl, Corpus labelled, Path to) throws IOException {
-        if (!read.judgesSubject()) {
-            throw CorpusChecks.withoutFilter(labelled, model.shown());
-        }
-        Adaptation adapted = Adaptation.of(new SiteAdapter(CleaningLabels.STANDARD.named(read), crawl), labelled, seed);
-        String written = write(CleaningLabels.of(read).named(adapted.model()), to);
-        console.describe(text(crawl.size(), labelled, adapted) + written, OptionValues.isDash(to));
+    private String describe(int unlabelled, AdaptedModel adapted) {
+        Corpus labelled = adapted.labelled();
+        Adaptation effect = adapted.adaptation();
+        String rows = labelled.standalone()
+                ? NumberFormats.count(labelled.counted().size(), "labelled article")
+                : NumberFormats.count(labelled.counted().size(), "labelled paragraph") + " of "
+                        + NumberFormats.count(labelled.articles().size(), "article");
+        return "model     " + model.shown() + "\n"
+                + "learned   " + rows + "; " + NumberFormats.count(effect.recurring(), "recurring line") + " in "
+                + NumberFormats.count(unlabelled, "unlabelled article") + "\n"
+                + TrainingText.fineTuning(effect.model())
+                + "changed   the decision on " + NumberFormats.count(effect.changed(), "paragraph") + " of "
+                + NumberFormats.grouped(effect.paragraphs()) + "\n";
+    }
+
+    private static String describe(AdaptedModel.Comparison comparison, CleaningLabels names) {
+        StringBuilder text = new StringBuilder();
+        List<String> known = comparison.trainedOn();
+        comparison
+                .heldOut()
+                .ifPresentOrElse(
+                        found -> text.append("\nheld out  by article, before and after")
+                                .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
+                                .append("\n\n")
+                                .append(ComparisonText.of(found.comparison(), found.story(), names, "before", "after")),
+                        () -> text.append("warning   the model was not evaluated: that requires at least ")
+                                .append(Adaptation.LEAST_HELD_OUT)
+                                .append(" distinct labelled articles that did not train the original model\n"));
+        comparison.followed().ifPresent(followed -> {
+            text.append("labels    " + followed.counts() + "\n");
+            followed.missed()
+                    .forEach(group ->
+                            text.append("missed    " + group.problem() + "\n          " + group.advice() + "\n"));
+        });
+        return text.toString();
     }
 
     /** Writes the model, and returns the lines that say so. */
@@ -166,19 +159,5 @@ public final class AdaptCommand extends BaseCommand {
         return OptionValues.isDash(to)
                 ? "wrote     standard output\n"
                 : "wrote     " + to + "\n" + TrainingText.nextCommand("clean", to);
-    }
-
-    private String text(int unlabelled, Corpus labelled, Adaptation adapted) {
-        String rows = labelled.standalone()
-                ? NumberFormats.count(labelled.counted().size(), "labelled article")
-                : NumberFormats.count(labelled.counted().size(), "labelled paragraph") + " of "
-                        + NumberFormats.count(labelled.articles().size(), "article");
-        return "model     " + model.shown() + "\n"
-                + "learned   " + rows + "; "
-                + NumberFormats.count(adapted.recurring(), "recurring line") + " in "
-                + NumberFormats.count(unlabelled, "unlabelled article") + "\n"
-                + TrainingText.fineTuning(adapted.model())
-                + "changed   the decision on " + NumberFormats.count(adapted.changed(), "paragraph") + " of "
-                + NumberFormats.grouped(adapted.paragraphs()) + "\n";
     }
 }

@@ -11,7 +11,7 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.text.TextTable;
 import org.parasift.train.internal.topic.OperatingPoint;
-import org.parasift.train.internal.topic.OwnTopicTraining;
+import org.parasift.train.internal.topic.OwnTopicModel;
 
 /** Formats the result of {@code train-topic}. */
 final class OwnTopicText {
@@ -20,7 +20,7 @@ final class OwnTopicText {
     private OwnTopicText() {}
 
     /** Returns the summary; {@code recallGiven} says whether the user chose the recall. */
-    static String of(String source, OwnTopicTraining.Result result, boolean recallGiven) {
+    static String of(String source, OwnTopicModel result, boolean recallGiven) {
         TopicModel filter = ModelImpl.of(result.model()).topicModel().orElseThrow();
         OperatingPoint selected = result.selected();
         StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
@@ -55,7 +55,7 @@ final class OwnTopicText {
         return count + " of " + total + ", recall " + ScoreTable.withInterval((double) count / total, interval) + "\n";
     }
 
-    private static void table(StringBuilder text, OwnTopicTraining.Result result) {
+    private static void table(StringBuilder text, OwnTopicModel result) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("threshold", "aims to keep", "on-topic lost", "off-topic kept"));
         for (OperatingPoint point : result.points()) {
@@ -69,7 +69,7 @@ final class OwnTopicText {
     }
 
     /** Takes the next higher threshold as the example, or else the next lower one. */
-    private static String advice(OwnTopicTraining.Result result) {
+    private static String advice(OwnTopicModel result) {
         List<OperatingPoint> points = result.points();
         if (points.size() == 1) {
             return "to use another, add --topic-threshold to clean; lower values keep more";

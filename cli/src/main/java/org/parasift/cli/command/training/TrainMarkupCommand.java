@@ -1,24 +1,19 @@
 package org.parasift.cli.command.training;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.io.internal.stream.AtomicFile;
-import org.parasift.train.internal.markup.LabelledPage;
-import org.parasift.train.internal.markup.MarkupTraining;
+import org.parasift.train.internal.markup.MarkupData;
+import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.internal.text.Hashes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +29,6 @@ import picocli.CommandLine.Parameters;
                 Examples:
                   parasift train-markup pages.jsonl -o markup.psm""")
 public class TrainMarkupCommand extends BaseCommand {
-    private static final String HASH = "sha256 ";
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "JSONL files of pages, optionally compressed.")
     private List<Path> files = List.of();
@@ -62,26 +56,17 @@ public class TrainMarkupCommand extends BaseCommand {
                 ? UnnamedModel.NONE
                 : UnnamedModel.markup(output);
         Settings settings = seed == null ? settings() : settings().with("seed", seed);
-        List<LabelledPage> pages = new ArrayList<>();
-        Map<String, String> manifest = new TreeMap<>();
-        for (Path file : files) {
-            pages.addAll(LabelledPage.read(file));
-            manifest.put(HASH + file.getFileName(), Hashes.sha256(Files.readAllBytes(file)));
+        MarkupData data = MarkupData.read(files);
+        earlier.requireHashes(
+                key -> key.startsWith(MarkupData.HASH), Set.copyOf(data.hashes().values()));
+        console.say("read      " + data.pages().size() + " pages");
+        MarkupModel model = Routes.markup(data, settings).train(Progress.NONE);
+        int skipped = data.pages().size() - Integer.parseInt(model.manifest().getOrDefault("pages", "0"));
+        if (skipped > 0) {
+            console.complain("skipped " + skipped + " pages that show too little of their body");
         }
-        earlier.requireHashes(key -> key.startsWith(HASH), Set.copyOf(manifest.values()));
-        console.say("read      " + pages.size() + " pages");
-        MarkupModel model = new MarkupTraining(pages, settings).fit(page -> true, manifest);
-        int used = Integer.parseInt(model.manifest().getOrDefault("pages", "0"));
-        if (used < pages.size()) {
-            console.complain("skipped " + (pages.size() - used) + " pages that show too little of their body");
-        }
-        if (OptionValues.isDash(output)) {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            model.write(bytes);
-            console.out().write(bytes.toByteArray());
-        } else {
-            console.readers().createFolderAndRestrict(output);
-            AtomicFile.writeToDisk(output, model::write);
+        ModelOutput.write(console, output, model::write);
+        if (!OptionValues.isDash(output)) {
             console.say("wrote     " + output);
         }
     }

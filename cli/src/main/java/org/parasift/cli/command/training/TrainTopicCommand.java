@@ -24,9 +24,10 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CorpusChecks;
-import org.parasift.train.internal.fit.TooFewRowsException;
+import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.topic.OwnTopicTraining;
+import org.parasift.train.internal.route.Routes;
+import org.parasift.train.internal.topic.OwnTopicModel;
 import org.parasift.train.internal.topic.TopicExample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -130,7 +131,9 @@ public final class TrainTopicCommand extends BaseCommand {
         List<Article> articles = examples.stream().map(TopicExample::article).toList();
         VectorTable table = vectors.read(console, articles).orElseGet(VectorTable::builtIn);
         OptionalDouble aim = recall == null ? OptionalDouble.empty() : OptionalDouble.of(recall);
-        OwnTopicTraining.Result result = train(new OwnTopicTraining(news, name, table, aim, seed), examples);
+        String files = other == null ? data : data + ", " + other;
+        OwnTopicModel result =
+                Routes.ownTopic(news, name, files, examples, table, aim, seed).train(Progress.NONE);
         // The hash covers the cleaned articles, so only training can compute it.
         String hash = result.model().manifest().getOrDefault(DATA_HASH, "");
         earlier.requireHashes(DATA_HASH::equals, Set.of(hash));
@@ -138,14 +141,6 @@ public final class TrainTopicCommand extends BaseCommand {
                 OwnTopicText.of(source, result, aim.isPresent())
                         + ModelOutput.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
-    }
-
-    private OwnTopicTraining.Result train(OwnTopicTraining training, List<TopicExample> examples) throws IOException {
-        try {
-            return training.run(examples);
-        } catch (TooFewRowsException e) {
-            throw new IOException((other == null ? data : data + ", " + other) + ": " + e.getMessage(), e);
-        }
     }
 
     private String onTopicLabel(Corpus corpus, String name) {

@@ -7,8 +7,8 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.html.Html;
 import org.parasift.train.internal.result.Choice;
+import org.parasift.train.internal.result.FollowedLabels;
 import org.parasift.train.internal.result.Outcome;
-import org.parasift.train.internal.summary.FollowedLabels;
 
 /** What only a training run knows: the settings that it compared, and the labels that its model does not follow. */
 record RunSection(Outcome.SingleLabel run) {

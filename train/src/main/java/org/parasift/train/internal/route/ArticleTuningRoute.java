@@ -28,7 +28,7 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * Fine-tunes on articles. It cross-validates the fine-tuned model and one from scratch on the same folds, and {@link
  * ArticleComparison} selects the better one.
  */
-final class ArticleTuningRoute implements Route {
+final class ArticleTuningRoute implements Route<Outcome> {
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 6;
 

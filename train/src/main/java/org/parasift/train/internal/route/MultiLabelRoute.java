@@ -45,7 +45,7 @@ import org.parasift.train.internal.tuning.GuessingCheck;
  * Trains a model that assigns several labels to a text. It fits one linear model per label, selects the thresholds by
  * cross-validation, and fits on all texts. The same data and options give the same bytes at any thread count.
  */
-record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) implements Route {
+record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) implements Route<Outcome> {
     private static final String REASON = "one linear model per label, because a text may have several labels";
 
     private static final int FOLDS = 5;

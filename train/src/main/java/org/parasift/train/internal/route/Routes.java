@@ -3,18 +3,34 @@ package org.parasift.train.internal.route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.parasift.classify.ArticleInput;
+import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.fit.TooFewRowsException;
+import org.parasift.train.internal.markup.MarkupData;
+import org.parasift.train.internal.markup.MarkupTraining;
+import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.topic.OwnTopicModel;
+import org.parasift.train.internal.topic.OwnTopicTraining;
+import org.parasift.train.internal.topic.TopicExample;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
- * Selects how data is trained on. The first row that applies wins:
+ * Selects how a model is trained; every command that trains one starts here. For labelled data, the first row that applies
+ * wins:
  *
  * <pre>
  * several labels per text                                    MultiLabelRoute
@@ -42,7 +58,7 @@ public final class Routes {
      * @throws IllegalStateException if the options contradict each other
      * @throws InputException if the labels look like ids, or an option asks for fine-tuning but they do not allow it
      */
-    public static Route select(TrainingData data, TrainingOptions options) {
+    public static Route<Outcome> select(TrainingData data, TrainingOptions options) {
         if (!options.anyway()) {
             requireRepeatedLabels(data);
         }
@@ -98,6 +114,66 @@ public final class Routes {
                 options,
                 "from scratch, because " + causeOfScratch(corpus)
                         + (ArticleLabels.nameTopics(corpus) ? "; " + ArticleLabels.ADVICE : ""));
+    }
+
+    /**
+     * Selects the route that adapts a model to a site.
+     *
+     * @param crawl unlabelled articles of the site
+     * @param labelled labelled articles of the site, or {@link Corpus#EMPTY}
+     * @param forParagraphs returns the base model as it applies to labels on paragraphs; not called for other labels
+     * @throws InputException if the labels do not suit the model
+     */
+    public static Route<AdaptedModel> site(
+            StartingModel base,
+            List<? extends ArticleInput> crawl,
+            Corpus labelled,
+            Supplier<Model> forParagraphs,
+            long seed) {
+        if (labelled.standalone() && ArticleLabels.nameTopics(labelled)) {
+            if (!base.model().judgesSubject()) {
+                throw CorpusChecks.withoutFilter(labelled, base.name());
+            }
+            return new SiteRoute(base.model(), CleaningLabels.of(base.model()), crawl, labelled, seed);
+        }
+        CorpusChecks.requireArticles(labelled);
+        Model start = forParagraphs.get();
+        Corpus spelled = labelled.spelledLike(start.labels());
+        CorpusChecks.requireLabels(
+                spelled, start.labels(), "the model", "; --drop-label says which of two other labels is spam");
+        CleaningLabels own = CleaningLabels.of(start);
+        // The labelling page writes the standard labels, which must not rename a model.
+        CleaningLabels names = own.equals(CleaningLabels.STANDARD) ? CleaningLabels.of(base.model()) : own;
+        return new SiteRoute(start, names, crawl, own.standard(spelled), seed);
+    }
+
+    /**
+     * Returns the route that replaces the topic of a news model. It throws {@link InputException} if the examples are too few.
+     *
+     * @param source names the files of the examples in that message
+     * @param recall the fraction of on-topic articles to aim to keep; by default, the highest that the examples support
+     */
+    public static Route<OwnTopicModel> ownTopic(
+            Model base,
+            String topic,
+            String source,
+            List<TopicExample> examples,
+            VectorTable vectors,
+            OptionalDouble recall,
+            long seed) {
+        OwnTopicTraining training = new OwnTopicTraining(base, topic, vectors, recall, seed);
+        return _ -> {
+            try {
+                return training.run(examples);
+            } catch (TooFewRowsException e) {
+                throw new InputException(source, 0, String.valueOf(e.getMessage()), e);
+            }
+        };
+    }
+
+    /** Returns the route that trains a model for web pages on all of the data. */
+    public static Route<MarkupModel> markup(MarkupData data, Settings settings) {
+        return _ -> new MarkupTraining(data.pages(), settings).fit(_ -> true, data.hashes());
     }
 
     /** Mentions cleaning only if the data may be meant for it. */

@@ -31,7 +31,7 @@ import org.parasift.train.internal.tuning.LabelOptions;
  *
  * @param reason says why this route applies
  */
-record ScratchRoute(TrainingData data, TrainingOptions options, String reason) implements Route {
+record ScratchRoute(TrainingData data, TrainingOptions options, String reason) implements Route<Outcome> {
     // Progress counts the cross-validation as nine tenths of the work.
     private static final int CROSS_VALIDATION = 9;
     private static final int STEPS = 10;

@@ -39,7 +39,7 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * predict} would give, and by the rows that {@code clean} would remove. The fine-tuned one is always selected, because one from
  * scratch cannot clean articles.
  */
-final class TextTuningRoute implements Route {
+final class TextTuningRoute implements Route<Outcome> {
     private static final String SPAM = "spam";
 
     /** The steps that progress counts. The caller has done the first, which is reading the data. */

@@ -15,7 +15,7 @@ import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.tuning.TopicCounts;
 
 /** Corrects the topic filter by labels on whole articles. The paragraph model stays as it is, so there is nothing to select. */
-record TopicRoute(Corpus corpus, TrainingOptions options) implements Route {
+record TopicRoute(Corpus corpus, TrainingOptions options) implements Route<Outcome> {
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 3;
 

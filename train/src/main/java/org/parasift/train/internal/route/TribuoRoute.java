@@ -26,7 +26,7 @@ import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** Cross-validates any Tribuo classification trainer, and trains it on all rows. The model is neither calibrated nor compacted. */
-record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
+record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outcome> {
     private static final String REASON = "Tribuo alone, because the model is saved in Tribuo's format";
 
     TribuoRoute {

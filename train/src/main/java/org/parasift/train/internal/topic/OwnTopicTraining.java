@@ -59,33 +59,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
         }
     }
 
-    /**
-     * The model and its cross-validation.
-     *
-     * @param model the complete model
-     * @param onTopic the number of on-topic articles
-     * @param offTopic the number of off-topic articles
-     * @param support the number of distinct on-topic articles that the filter checks
-     * @param selected the threshold of the model
-     * @param points that threshold and a few others, in rising order
-     * @param warnings caveats about the data and the scores
-     */
-    public record Result(
-            Model model,
-            int onTopic,
-            int offTopic,
-            int support,
-            OperatingPoint selected,
-            List<OperatingPoint> points,
-            List<String> warnings) {
-        public Result {
-            points = List.copyOf(points);
-            warnings = List.copyOf(warnings);
-        }
-    }
-
     /** Trains the model; throws {@link TooFewRowsException} if a class has fewer than {@value #FOLDS} distinct articles. */
-    public Result run(List<TopicExample> examples) {
+    public OwnTopicModel run(List<TopicExample> examples) {
         ParagraphClassifier boilerplate = ParagraphClassifier.of(base);
         List<TopicArticle> stories = IntStream.range(0, examples.size())
                 .parallel()
@@ -128,7 +103,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
         if (!topic.languages().isEmpty()) {
             warnings.addAll(warnings(heldOut, selected));
         }
-        return new Result(model, onTopic, offTopic, heldOut.support(), selected, heldOut.around(selected), warnings);
+        return new OwnTopicModel(
+                model, onTopic, offTopic, heldOut.support(), selected, heldOut.around(selected), warnings);
     }
 
     /** Removes the lines of boilerplate, which would teach the site instead of the topic. The filter also reads whole lines. */

@@ -1,10 +1,9 @@
-package org.parasift.train.internal.summary;
+package org.parasift.train.internal.result;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
 
