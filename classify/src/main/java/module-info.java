@@ -21,16 +21,19 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.parts.network;
     exports org.parasift.classify.internal.parts.segmenter;
     exports org.parasift.classify.internal.parts.settings;
+    exports org.parasift.classify.internal.parts.singletext;
     exports org.parasift.classify.internal.parts.template;
     exports org.parasift.classify.internal.parts.topic;
     exports org.parasift.classify.internal.parts.unrelated;
     exports org.parasift.classify.internal.parts.words;
+    exports org.parasift.classify.internal.score;
     exports org.parasift.classify.internal.text;
     exports org.parasift.classify.internal.text.duplicate;
     exports org.parasift.classify.internal.text.export;
     exports org.parasift.classify.internal.text.html;
     exports org.parasift.classify.internal.text.lines;
     exports org.parasift.classify.internal.text.site;
+    exports org.parasift.classify.internal.text.units;
 
     uses org.parasift.classify.internal.text.html.HtmlParser;
 }

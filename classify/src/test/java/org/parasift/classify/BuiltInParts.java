@@ -12,7 +12,7 @@ public final class BuiltInParts {
     private BuiltInParts() {}
 
     public static Segmenter segmenter() {
-        return ModelImpl.of(MODEL).segmentModel().orElseThrow().segmenter();
+        return ModelImpl.of(MODEL).segmentModel().orElseThrow();
     }
 
     public static LearnedDetector detector() {

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -32,7 +32,7 @@ class CloseLanguagesTest {
     private static Model model(Map<String, Double> margins) {
         ModelImpl builtIn = ModelImpl.of(ParagraphClassifier.builtIn().model());
         VectorTable table = VectorTable.of(List.of("embargo"), List.of(new float[] {1}));
-        SubwordWeights weights = SubwordWeights.of(table, new float[] {1}, new float[] {1});
+        FoldedSubwords weights = FoldedSubwords.of(table, new float[] {1}, new float[] {1});
         TopicModel topic = builtIn.topicModel().orElseThrow().withSubwords(weights, "en", margins);
         return ModelSections.parse(ModelSections.bytes(builtIn.withNewsTopic(topic)));
     }

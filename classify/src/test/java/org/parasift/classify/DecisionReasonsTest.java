@@ -19,7 +19,7 @@ import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;

@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
-import org.parasift.classify.internal.parts.layout.SourceRange;
-import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.text.Entities;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.ParagraphSplitter;
 
 class EntitiesTest {
@@ -24,7 +24,7 @@ class EntitiesTest {
         Model model = ParagraphClassifier.builtIn().model();
         var english = LanguageIdModelImpl.detectorOf(model.languageIdModel().orElseThrow())
                 .englishCheck();
-        return new UnitReader(ModelImpl.of(model).segmentModel().orElseThrow().segmenter(), english, true, decodes)
+        return new UnitReader(ModelImpl.of(model).segmentModel().orElseThrow(), english, true, decodes)
                 .read(ParagraphSplitter.split("a", text), true);
     }
 

@@ -10,7 +10,7 @@ import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
@@ -48,7 +48,7 @@ class MultilingualTopicTest {
         VectorTable table = VectorTable.of(
                 List.of("embargo", "wicket", "крикет", "эмбарго", "newsletter"),
                 Collections.nCopies(5, new float[] {1}));
-        SubwordWeights subwords = SubwordWeights.of(table, new float[] {1, 1, 1, 1, 1}, new float[] {2, -8, -8, 8, -8});
+        FoldedSubwords subwords = FoldedSubwords.of(table, new float[] {1, 1, 1, 1, 1}, new float[] {2, -8, -8, 8, -8});
         return TopicModel.of(0, keys, new double[] {-30}, IdfTable.of(keys, new float[] {1}), 0.25, 0.6)
                 .withSubwords(subwords, "en", Map.of("ru", 1.0))
                 .named("trade");
@@ -114,7 +114,7 @@ class MultilingualTopicTest {
                 """;
         String arabicLetters = persian.replace('\u06CC', '\u064A').replace('\u06A9', '\u0643');
         VectorTable table = VectorTable.of(List.of("تحریم"), List.of(new float[] {1}));
-        SubwordWeights subwords = SubwordWeights.of(table, new float[] {1}, new float[] {8});
+        FoldedSubwords subwords = FoldedSubwords.of(table, new float[] {1}, new float[] {8});
         ParagraphClassifier classifier = ParagraphClassifier.of(
                 MODEL.withNewsTopic(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
 

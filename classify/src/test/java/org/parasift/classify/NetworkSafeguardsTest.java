@@ -11,7 +11,7 @@ import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.text.Article;
 
 /** Tests the rules for short items and captions, mostly with networks that give every unit the same score. */

@@ -18,9 +18,9 @@ import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicWeights;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.ParagraphSplitter;
 

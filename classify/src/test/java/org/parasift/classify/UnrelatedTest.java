@@ -32,9 +32,9 @@ import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.text.ParagraphSplitter;
 
 /** Tests the pass for unrelated paragraphs with hand-set weights for four words, beside a network of constant scores. */

@@ -32,8 +32,10 @@ class ClassifyLayersTest {
             "model.file..",
             "legacy..",
             "model",
-            "pipeline..",
+            "pipeline",
             "parts..",
+            "pipeline.unit",
+            "score",
             "format..",
             "math..",
             "text..",
@@ -50,10 +52,6 @@ class ClassifyLayersTest {
 
     @ArchTest
     static final ArchRule layersDependDownwardsOnly = downwardsOnly(LAYERS);
-
-    @ArchTest
-    static final ArchRule thePipelineDependsDownwardsOnly = downwardsOnly(
-            List.of("pipeline", "pipeline.pass", "pipeline.safeguard", "pipeline.unit", "pipeline.score"));
 
     /** The layers share the value types of the API, such as {@code Verdict}, but never call back into its entry points. */
     @ArchTest

@@ -6,7 +6,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.recipe.Recipe;

@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Layers;
-import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.RowProducts;
 import org.parasift.classify.internal.parts.network.Window;
+import org.parasift.classify.internal.score.Output;
 
 /** Computes the gradients for the last run of a {@link ForwardPass}, by backpropagation. Owned by one thread. */
 final class BackwardPass {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Objects;
 import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
-import org.parasift.classify.internal.parts.layout.SourceRange;
-import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.parts.network.NetworkInputs;
 import org.parasift.classify.internal.parts.network.UnitRow;
 import org.parasift.classify.internal.parts.network.Window;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
 

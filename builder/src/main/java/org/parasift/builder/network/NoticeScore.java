@@ -10,7 +10,7 @@ import java.util.Random;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.Layers;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.train.internal.settings.Settings;

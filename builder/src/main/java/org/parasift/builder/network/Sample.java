@@ -2,7 +2,7 @@ package org.parasift.builder.network;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.network.EncodedUnit;
 
 /** One encoded window of a training text. */

@@ -17,8 +17,8 @@ import org.parasift.builder.segments.LabelledLines;
 import org.parasift.builder.segments.LabelledLines.Label;
 import org.parasift.builder.segments.Scrape;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.UnitRow;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.network.Input;
 
 /** Lays a text out as a scraper might, divides it as a classifier does, and labels the units. Owned by one thread. */

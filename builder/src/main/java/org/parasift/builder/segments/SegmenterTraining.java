@@ -13,14 +13,15 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.tree.Trees;
-import org.parasift.classify.internal.model.SegmentModel;
+import org.parasift.classify.internal.parts.segmenter.GapModel;
 import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
 
 /**
- * Trains a {@link SegmentModel} on the output of real scrapers, and by removing and misplacing the line breaks of labelled
+ * Trains a {@link Segmenter} on the output of real scrapers, and by removing and misplacing the line breaks of labelled
  * articles. The joiner learns from the scores of a gap model that has not seen the article's site.
  */
 public final class SegmenterTraining {
@@ -71,10 +72,18 @@ public final class SegmenterTraining {
     }
 
     /** Trains the gap model and the joiner. A network scores the parts of a line itself, so they get no trees. */
-    public SegmentModel fit() {
+    public Segmenter fit() {
         List<Gaps> gaps = fitGaps();
         Trees none = Trees.builder(SegmentTreeColumns.NAMES, new double[1]).build();
-        return SegmentModel.of(gaps.getLast().scores(), fitJoins(gaps), none, limits());
+        // The model file requires thresholds, but only tree models read them.
+        Segmenter.Thresholds unused =
+                new Segmenter.Thresholds(1, 1, 1, teacher.policy().drop());
+        return new Segmenter(
+                new GapModel(gaps.getLast().scores().weights()),
+                margins(),
+                fitJoins(gaps).ensemble(),
+                none.ensemble(),
+                unused);
     }
 
     private List<Gaps> fitGaps() {
@@ -147,18 +156,12 @@ public final class SegmenterTraining {
         return training.fit();
     }
 
-    private Map<String, Double> limits() {
-        Map<String, Double> limits = new TreeMap<>();
-        limits.put("sentence", settings.number("segments.sentence-margin"));
-        limits.put("unpunctuated", settings.number("segments.unpunctuated-margin"));
-        limits.put("removal", settings.number("segments.removal-margin"));
-        limits.put("divide", settings.number("segments.attached.divide-margin"));
-        // The model file requires these thresholds, but only tree models read them.
-        limits.put("flattened", 1.0);
-        limits.put("attached", 1.0);
-        limits.put("other-language", 1.0);
-        limits.put("line", teacher.policy().drop());
-        return limits;
+    private Segmenter.Margins margins() {
+        return new Segmenter.Margins(
+                settings.number("segments.sentence-margin"),
+                settings.number("segments.unpunctuated-margin"),
+                settings.number("segments.removal-margin"),
+                settings.number("segments.attached.divide-margin"));
     }
 
     private LabelledLines withAttachment(LabelledLines article, SplittableRandom random) {

@@ -26,8 +26,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NewsParts;
-import org.parasift.classify.internal.model.SegmentModel;
 import org.parasift.classify.internal.model.TopicFilter;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.settings.Settings;
 
@@ -127,7 +127,7 @@ final class BuiltInStages {
     }
 
     /** Returns the built-in model's segmenter, or on request a new one that learns from that model's predictions. */
-    private SegmentModel segmenter(StageParts identifier) throws IOException {
+    private Segmenter segmenter(StageParts identifier) throws IOException {
         Model builtIn = ParagraphClassifier.builtIn().model();
         if (!settings.flag("segments.retrain")) {
             return ModelImpl.of(builtIn).segmentModel().orElseThrow();
@@ -142,7 +142,7 @@ final class BuiltInStages {
                     identifier.parts().languageIdModel().orElseThrow(),
                     own);
             files.requireUnchanged();
-            SegmentModel segments = new SegmenterTraining(texts, builtIn.anySubject(), own).fit();
+            Segmenter segments = new SegmenterTraining(texts, builtIn.anySubject(), own).fit();
             return new StageParts(NewsParts.NONE.withSegments(segments), Map.of());
         });
         return Objects.requireNonNull(trained.parts().segments());

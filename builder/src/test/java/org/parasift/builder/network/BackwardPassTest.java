@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Layers;
-import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.RowProducts;
+import org.parasift.classify.internal.score.Output;
 
 /** Compares every derivative with a difference quotient. The loss is a random linear function of all outputs. */
 class BackwardPassTest {

@@ -19,7 +19,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.score.Output;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.train.internal.settings.Settings;
 

@@ -7,8 +7,10 @@
  *   <li>{@code model.file} reads and writes whole models.
  *   <li>{@code legacy} has the tree models of old releases. Only the file reader names it.
  *   <li>{@code model} has the other kinds of model.
- *   <li>{@code pipeline} has the passes of a prediction, and their safeguards.
- *   <li>{@code parts} has the learned parts of a model, such as the network.
+ *   <li>{@code pipeline} runs the passes of a prediction in order, and makes the decisions.
+ *   <li>{@code parts} has the parts of a model, such as the network, each with its weights and passes.
+ *   <li>{@code pipeline.unit} has the table that the passes read and write.
+ *   <li>{@code score} computes and explains the scores of units.
  *   <li>{@code format} encodes the sections of a model file.
  *   <li>{@code math}, {@code text} and {@code file} are tools that know no model.
  * </ol>

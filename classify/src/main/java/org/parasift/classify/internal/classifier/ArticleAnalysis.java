@@ -11,7 +11,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.pipeline.score.TemplateScorer;
+import org.parasift.classify.internal.parts.template.TemplateScorer;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 

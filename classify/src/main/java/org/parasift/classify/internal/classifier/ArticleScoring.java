@@ -16,13 +16,14 @@ import org.parasift.classify.internal.classifier.ArticleAnalysis.Results;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.parts.singletext.SingleTextPass;
+import org.parasift.classify.internal.parts.singletext.SingleTextRow;
+import org.parasift.classify.internal.parts.topic.ScoredTopic;
 import org.parasift.classify.internal.parts.topic.TopicEvidence;
-import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
-import org.parasift.classify.internal.pipeline.pass.SingleTextPass;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 import org.parasift.classify.internal.pipeline.unit.Unit;
@@ -196,8 +197,10 @@ public final class ArticleScoring {
     /** Returns what a correction of the topic model reads; empty if the topic is not checked. */
     public Optional<TopicEvidence> topicEvidence() {
         return model.topicFilter()
-                .flatMap(present -> analyzers.use(
-                        analyzer -> analyzer.topic(table(analyzer)).evidence()));
+                .flatMap(present ->
+                        analyzers.use(analyzer -> analyzer.topic(table(analyzer)) instanceof ScoredTopic topic
+                                ? Optional.of(topic.evidence())
+                                : Optional.empty()));
     }
 
     /** Returns the code of the language of the article, or of the story of a web page. */

@@ -1,12 +1,12 @@
 package org.parasift.classify.internal.classifier;
 
 import org.parasift.classify.internal.model.Pipeline;
-import org.parasift.classify.internal.pipeline.score.Correction;
-import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
-import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
+import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
+import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 

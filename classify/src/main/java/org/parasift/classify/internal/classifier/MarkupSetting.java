@@ -7,9 +7,9 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.markup.BlockScores;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.classify.internal.pipeline.ScoredPage;
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 import org.parasift.text.Article;
 
 /** Selects the markup model for web pages, if any. Plain text never loads it. Immutable. */

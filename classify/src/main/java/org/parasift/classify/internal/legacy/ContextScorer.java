@@ -16,7 +16,7 @@ import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.parts.markup.PlaceColumns;
-import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;

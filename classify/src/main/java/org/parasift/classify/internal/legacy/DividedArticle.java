@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.parasift.classify.internal.parts.segmenter.LiteralBreaks;
-import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -2,15 +2,15 @@ package org.parasift.classify.internal.legacy;
 
 import org.parasift.classify.Basis;
 import org.parasift.classify.internal.parts.language.LearnedCheck;
-import org.parasift.classify.internal.pipeline.score.PreparedText;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
-import org.parasift.classify.internal.pipeline.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.text.SentenceEnds;
 
 /**

@@ -6,7 +6,7 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.model.CommonParts;
 import org.parasift.classify.internal.model.Engine;
 import org.parasift.classify.internal.model.TreeStages;
-import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.score.Scorer;
 
 /** A general text classifier whose trees read learned tables or their context, unlike those of Tribuo. */
 final class LabelTreeEngine extends Engine {

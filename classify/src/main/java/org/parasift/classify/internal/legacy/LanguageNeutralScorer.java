@@ -4,8 +4,8 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.parts.markup.BlockScores;
-import org.parasift.classify.internal.pipeline.score.OutputLayer;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.UnitScorer;
 
 /**
  * Scores the lines of a text in any language by their shape, position and repetitions, and from format version 5 by

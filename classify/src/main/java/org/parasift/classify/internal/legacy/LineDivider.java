@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
-import org.parasift.classify.internal.parts.segmenter.Gap;
 import org.parasift.classify.internal.parts.segmenter.GapModel;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.parts.segmenter.Words;
+import org.parasift.classify.internal.text.units.Gap;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -2,8 +2,8 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import org.parasift.classify.Reason;
-import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
-import org.parasift.classify.internal.pipeline.score.ScoredParagraph;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.classify.internal.text.lines.LineForm;
 
 /** Adds a fixed weight for each line form, in models of format version 2. Later models learn these weights. */

@@ -14,9 +14,9 @@ import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.pipeline.PassFactory;
-import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
-import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.UnitScorer;
 
 /** A news model whose trees score boilerplate, unrelated text and, up to format version 2, the topic. */
 final class NewsTreeEngine extends NewsEngine {

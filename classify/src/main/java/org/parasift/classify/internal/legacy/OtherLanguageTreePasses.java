@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.pipeline.Passes;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /** Lists the passes of a network whose file also has trees for other languages. */
 record OtherLanguageTreePasses(PassFactory network) implements PassFactory {

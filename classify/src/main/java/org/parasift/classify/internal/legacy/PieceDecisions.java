@@ -7,16 +7,16 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.classify.internal.pipeline.score.OutputLayer;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */

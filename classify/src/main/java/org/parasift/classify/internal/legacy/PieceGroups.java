@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.text.units.Segment;
 
 /**
  * The pieces of an article after its {@linkplain DividedArticle#restored restored} lines have been joined where a

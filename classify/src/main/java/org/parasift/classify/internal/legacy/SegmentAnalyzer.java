@@ -13,15 +13,15 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.legacy.LineDivider.Scope;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -14,10 +14,10 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.settings.FixedRule;
-import org.parasift.classify.internal.pipeline.score.BoostedScorer;
-import org.parasift.classify.internal.pipeline.score.PreparedText;
-import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.BoostedScorer;
+import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 

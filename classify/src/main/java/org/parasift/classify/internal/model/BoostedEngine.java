@@ -8,7 +8,7 @@ import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.pipeline.score.BoostedScorer;
+import org.parasift.classify.internal.score.BoostedScorer;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 

@@ -13,7 +13,7 @@ import org.parasift.classify.internal.format.RecipeSections;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.settings.FixedRule;
-import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.score.Scorer;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 

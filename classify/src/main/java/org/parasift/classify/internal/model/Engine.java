@@ -12,8 +12,8 @@ import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.GeneralPasses;
 import org.parasift.classify.internal.pipeline.PassFactory;
-import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
-import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.Scorer;
 import org.parasift.features.internal.recipe.Extractor;
 
 /**

@@ -8,7 +8,7 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.classify.internal.pipeline.score.Correction;
+import org.parasift.classify.internal.score.Correction;
 import org.parasift.features.internal.hash.KeyTable;
 
 /**

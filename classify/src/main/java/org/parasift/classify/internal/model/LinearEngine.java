@@ -9,7 +9,7 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.classify.internal.pipeline.score.LinearScorer;
+import org.parasift.classify.internal.score.LinearScorer;
 
 /** A general text classifier with one weight per feature and label. */
 public final class LinearEngine extends Engine {

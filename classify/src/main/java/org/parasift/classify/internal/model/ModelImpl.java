@@ -22,12 +22,13 @@ import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.words.ContrastWeights;
 import org.parasift.classify.internal.parts.words.StrongestTerms;
@@ -398,7 +399,7 @@ public final class ModelImpl extends Model {
     }
 
     /** Returns the model for missing and misplaced line breaks; if it is empty, only whole lines are removed. */
-    public Optional<SegmentModel> segmentModel() {
+    public Optional<Segmenter> segmentModel() {
         return Optional.ofNullable(engine.newsParts().segments());
     }
 

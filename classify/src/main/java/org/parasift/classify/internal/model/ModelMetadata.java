@@ -15,9 +15,9 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.ThresholdSection;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.words.StrongestTerms;
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 
 /**
  * Holds the parts of a model that can be set after training.

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.NetworkScorer;
 import org.parasift.classify.internal.parts.network.NetworkSection;
 import org.parasift.classify.internal.parts.network.NetworkSwitches;
 import org.parasift.classify.internal.pipeline.NetworkPasses;
 import org.parasift.classify.internal.pipeline.PassFactory;
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
-import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 

@@ -7,7 +7,7 @@ import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.parts.language.LanguageCheck;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.language.RuleBasedDetector;
-import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.score.Scorer;
 import org.parasift.features.internal.recipe.Extractor;
 
 /** A model that separates story from spam, and reads each paragraph in the context of its article. */

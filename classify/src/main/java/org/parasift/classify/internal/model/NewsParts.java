@@ -26,7 +26,7 @@ public record NewsParts(
         @Nullable TopicFilter topic,
         @Nullable Supplier<MarkupModel> otherLanguages,
         @Nullable LearnedDetector languageId,
-        @Nullable SegmentModel segments) {
+        @Nullable Segmenter segments) {
     public static final NewsParts NONE = new NewsParts(null, null, null, null);
 
     public static NewsParts read(ModelContainer file) {
@@ -35,7 +35,7 @@ public record NewsParts(
                 file.optional("LANG", from -> from.defer(ModelReader::skipRest, MarkupModel::readSections))
                         .orElse(null),
                 file.optional("LGID", LearnedDetector::read).orElse(null),
-                file.optional("SEGM", Segmenter::read).map(SegmentModel::new).orElse(null));
+                file.optional("SEGM", Segmenter::read).orElse(null));
     }
 
     private static @Nullable TopicFilter readTopic(ModelContainer file) {
@@ -94,7 +94,7 @@ public record NewsParts(
     }
 
     public Optional<Segmenter> segmenter() {
-        return Optional.ofNullable(segments).map(SegmentModel::segmenter);
+        return Optional.ofNullable(segments);
     }
 
     public NewsParts withTopic(@Nullable TopicFilter other) {
@@ -109,7 +109,7 @@ public record NewsParts(
         return new NewsParts(topic, otherLanguages, LanguageIdModelImpl.detectorOf(other), segments);
     }
 
-    public NewsParts withSegments(SegmentModel other) {
+    public NewsParts withSegments(Segmenter other) {
         return new NewsParts(topic, otherLanguages, languageId, other);
     }
 

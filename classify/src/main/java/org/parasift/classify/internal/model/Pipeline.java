@@ -11,10 +11,10 @@ import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.PassFactory;
-import org.parasift.classify.internal.pipeline.score.OutputLayer;
-import org.parasift.classify.internal.pipeline.score.RecurringLines;
-import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
-import org.parasift.classify.internal.pipeline.score.TextModel;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.RecurringLines;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.TextModel;
 import org.parasift.features.internal.family.MemoryColumns;
 import org.parasift.features.internal.recipe.Extractor;
 

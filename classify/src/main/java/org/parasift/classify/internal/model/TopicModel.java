@@ -14,6 +14,7 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.classify.internal.parts.topic.SubwordModel;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
@@ -121,9 +122,9 @@ public final class TopicModel {
      * @param margins the other languages to check, each with a number that is added to the log-odds of {@code second}
      * @return a copy that combines both models
      */
-    public TopicModel withSubwords(SubwordWeights second, String language, Map<String, Double> margins) {
+    public TopicModel withSubwords(FoldedSubwords second, String language, Map<String, Double> margins) {
         return new TopicModel(
-                name, classifier.with(new SubwordModel(second::folded, language, new TreeMap<>(margins))), identifier);
+                name, classifier.with(new SubwordModel(() -> second, language, new TreeMap<>(margins))), identifier);
     }
 
     /** {@return the sorted codes of the languages that the topic filter checks with this model, such as {@code en}} */

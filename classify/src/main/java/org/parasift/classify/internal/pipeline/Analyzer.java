@@ -6,11 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
-import org.parasift.classify.internal.pipeline.pass.LinePass;
-import org.parasift.classify.internal.pipeline.pass.UnrelatedPass;
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.parts.unrelated.UnrelatedPass;
 import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
@@ -18,6 +16,7 @@ import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.text.Article;
 
 /**

@@ -2,11 +2,9 @@ package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.internal.pipeline.pass.DecisionPass;
-import org.parasift.classify.internal.pipeline.pass.LinePass;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /** Lists the passes of a general text classifier, which reads each line as it is. */
 public final class GeneralPasses implements PassFactory {

@@ -6,7 +6,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.markup.BlockScores;
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;

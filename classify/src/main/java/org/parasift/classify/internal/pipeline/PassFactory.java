@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.Optional;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /** Creates the passes of one kind of model, for one thread. Immutable and thread-safe. */
 public interface PassFactory {

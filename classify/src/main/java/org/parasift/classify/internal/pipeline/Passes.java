@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
-import org.parasift.classify.internal.pipeline.pass.PredictionPass;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 

@@ -10,13 +10,13 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
+import org.parasift.classify.internal.parts.template.TemplateScorer;
 import org.parasift.classify.internal.parts.unrelated.Content;
-import org.parasift.classify.internal.pipeline.score.RuleScorer;
-import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
-import org.parasift.classify.internal.pipeline.score.TemplateScorer;
-import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
+import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
+import org.parasift.classify.internal.score.Output;
+import org.parasift.classify.internal.score.RuleScorer;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {

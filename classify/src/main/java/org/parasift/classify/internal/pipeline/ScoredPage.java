@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.pipeline;
 
-import org.parasift.classify.internal.pipeline.score.MarkupScorer;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.text.Article;
 
 /**

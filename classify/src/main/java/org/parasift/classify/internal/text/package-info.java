@@ -5,6 +5,7 @@
  *
  * <ul>
  *   <li>{@code lines.Layout} finds the paragraphs of an article, and the form of each line.
+ *   <li>{@code units.UnitLayout} relates the units that a model scores to these lines.
  *   <li>{@code markdown.Markdown} reads Markdown, and {@code html.HtmlStrings} recognizes HTML.
  *   <li>{@code cut.ParagraphCuts} removes the dropped text.
  *   <li>{@code site.ArticleSite} names the site of an article.

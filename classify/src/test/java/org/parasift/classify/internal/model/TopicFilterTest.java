@@ -19,7 +19,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.file.ModelSections;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;

@@ -25,6 +25,9 @@ public final class Subwords {
 
     private static final int MAX_UNSPACED_LENGTH = 8;
 
+    /** Added to the squared norm, so that a short text has an uncertain prediction. */
+    private static final double NORM_SMOOTHING = 3;
+
     private static final long INSIDE_WORD = 0x5375627764L;
 
     private final KeyTable table;
@@ -48,6 +51,16 @@ public final class Subwords {
      */
     public static long key(String entry) {
         return key(entry.toCharArray(), 0, entry.length());
+    }
+
+    /**
+     * Returns the smoothed length that a text's vector would have if the vectors of its subwords were orthogonal. Unlike the
+     * true length, it needs no vectors.
+     *
+     * @param squares the sum of {@code count * length * length} over the subwords
+     */
+    public static double norm(double squares) {
+        return Math.sqrt(NORM_SMOOTHING + squares);
     }
 
     /** Returns the key of the entry in a range of characters. */

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
+import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.finetune.SingleTexts.Row;
 import org.parasift.train.internal.finetune.SingleTexts.Source;

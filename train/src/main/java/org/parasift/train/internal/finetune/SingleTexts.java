@@ -10,9 +10,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
-import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
+import org.parasift.classify.internal.parts.singletext.SingleTextModel;
+import org.parasift.classify.internal.parts.singletext.SingleTextModel.Input;
+import org.parasift.classify.internal.parts.singletext.SingleTextRow;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.CommonFeatures;
 

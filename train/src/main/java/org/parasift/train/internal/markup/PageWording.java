@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.model.TextScores;
-import org.parasift.classify.internal.parts.markup.FirstStageScore;
+import org.parasift.classify.internal.parts.markup.PooledColumns;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
@@ -49,7 +49,7 @@ final class PageWording {
         Article blocks = page.source().page().article();
         for (int i = 0; i < firstScores.length; i++) {
             double weight = page.weights()[i];
-            if (FirstStageScore.mayBeStory(firstScores[i]) && random.nextDouble() * min < weight) {
+            if (PooledColumns.mayBeStory(firstScores[i]) && random.nextDouble() * min < weight) {
                 Example example = new Example(blocks, i, LABELS.get(page.story()[i] ? 0 : 1), "", Sure.YES, "", 0);
                 rows.add(new Row(example, (float) Math.max(weight, min), half));
             }

@@ -1,6 +1,7 @@
 package org.parasift.train.internal.topic;
 
-import org.parasift.classify.internal.model.SubwordWeights;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.features.internal.vectors.VectorTable;
 
 /**
@@ -11,8 +12,8 @@ import org.parasift.features.internal.vectors.VectorTable;
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record RowWeights(VectorTable table, float[] lengths, float[] weights) {
-    public SubwordWeights quantized() {
-        return SubwordWeights.of(table, lengths, weights);
+    public FoldedSubwords quantized() {
+        return FoldedSubwords.of(table, lengths, weights);
     }
 
     /** Returns the log-odds of the topic. */
@@ -24,6 +25,6 @@ public record RowWeights(VectorTable table, float[] lengths, float[] weights) {
             sum += Math.sqrt(passage.count(i)) * weights[row];
             squares += (double) passage.count(i) * lengths[row] * lengths[row];
         }
-        return sum / SubwordWeights.norm(squares);
+        return sum / Subwords.norm(squares);
     }
 }

@@ -4,16 +4,17 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.model.SubwordWeights;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.topic.ArticleSubwords;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.internal.settings.Settings;
 
 /**
- * Fits logistic regression on the pretrained vectors of an article's subwords, and folds it into {@link SubwordWeights}. The
+ * Fits logistic regression on the pretrained vectors of an article's subwords, and folds it into {@link FoldedSubwords}. The
  * columns are the dimensions of the vectors, followed by the {@link Concepts}.
  *
  * <p>With large data, each subword of the articles outside the main language also has its own column, which corrects
@@ -117,7 +118,7 @@ public final class SubwordTraining {
                 .toArray();
         int[] columns = Arrays.copyOf(shared, shared.length + counts.size());
         float[] values = new float[columns.length];
-        double norm = SubwordWeights.norm(squares);
+        double norm = Subwords.norm(squares);
         int size = 0;
         for (int column : shared) {
             values[size++] = (float) (sums[column] / norm);

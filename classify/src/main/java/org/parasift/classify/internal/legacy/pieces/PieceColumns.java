@@ -2,9 +2,9 @@ package org.parasift.classify.internal.legacy.pieces;
 
 import java.util.List;
 import org.parasift.classify.internal.parts.segmenter.Row;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.features.internal.text.Chars;
 
 /**

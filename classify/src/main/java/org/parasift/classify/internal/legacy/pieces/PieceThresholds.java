@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.legacy.pieces;
 
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter.Thresholds;
+import org.parasift.classify.internal.text.units.Segment;
 
 /** Relates the thresholds for the pieces of a line to the one for whole lines. */
 public final class PieceThresholds {

@@ -13,7 +13,6 @@ import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.SelfCheck;
-import org.parasift.classify.internal.format.TemplateSection;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.legacy.OldTrees;
 import org.parasift.classify.internal.math.tree.Ensemble;
@@ -25,6 +24,7 @@ import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.ModelMetadata;
 import org.parasift.classify.internal.model.NetworkEngine;
+import org.parasift.classify.internal.parts.template.TemplateSection;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.features.internal.learned.Knowledge;
 

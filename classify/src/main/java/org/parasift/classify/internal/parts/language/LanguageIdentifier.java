@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.text.Resources;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -18,7 +19,7 @@ import org.parasift.token.Tokens;
  */
 public final class LanguageIdentifier {
     /** The result for a text that is too short, mixed, or in a language that is not listed. */
-    public static final String UNDETERMINED = "und";
+    public static final String UNDETERMINED = UnitTable.UNKNOWN_LANGUAGE;
 
     /** The code of English. */
     public static final String ENGLISH = "en";

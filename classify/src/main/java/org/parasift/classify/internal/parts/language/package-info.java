@@ -5,6 +5,8 @@
  * of a text is English. {@code LearnedDetector} implements both with trained weights, and {@code RuleBasedDetector} with
  * the rules of earlier models, in {@code LanguageIdentifier} and {@code LanguageCheck}. {@code Mojibake} detects text that was
  * decoded with the wrong charset.
+ *
+ * <p>{@code LanguagePass} records the language of an article, and {@code ForeignParagraphPass} protects its paragraphs in another.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.language;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.parasift.classify.internal.parts.layout.SourceRange.Role;
+import org.parasift.classify.internal.text.units.SourceRange.Role;
 
 /** Finds the lorem ipsum of paywalls and unfinished templates, which would pass for a story in an unknown language. */
 final class FillerText {

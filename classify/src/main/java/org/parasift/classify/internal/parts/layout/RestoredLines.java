@@ -2,9 +2,11 @@ package org.parasift.classify.internal.parts.layout;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.internal.parts.layout.SourceRange.Role;
 import org.parasift.classify.internal.parts.segmenter.LiteralBreaks;
-import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.text.units.Segment;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.SourceRange.Role;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -3,9 +3,10 @@ package org.parasift.classify.internal.parts.layout;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.markdown.Inline;
 import org.parasift.classify.internal.text.markdown.Markdown;
+import org.parasift.classify.internal.text.units.Search;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.features.internal.text.Chars;
 
 /**

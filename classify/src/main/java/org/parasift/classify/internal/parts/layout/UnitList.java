@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.parasift.classify.internal.parts.layout.SourceRange.Role;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
+import org.parasift.classify.internal.text.units.Search;
+import org.parasift.classify.internal.text.units.Segment;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.SourceRange.Role;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

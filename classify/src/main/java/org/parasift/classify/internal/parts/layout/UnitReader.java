@@ -10,13 +10,16 @@ import org.parasift.classify.internal.parts.language.EnglishCheck;
 import org.parasift.classify.internal.parts.segmenter.LearnedJoiner;
 import org.parasift.classify.internal.parts.segmenter.LiteralBreaks;
 import org.parasift.classify.internal.parts.segmenter.ParagraphDivider;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.classify.internal.text.StyledLetters;
 import org.parasift.classify.internal.text.lines.LineGroups;
 import org.parasift.classify.internal.text.lines.LineJoiner;
 import org.parasift.classify.internal.text.markdown.Markdown;
+import org.parasift.classify.internal.text.units.Search;
+import org.parasift.classify.internal.text.units.Segment;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

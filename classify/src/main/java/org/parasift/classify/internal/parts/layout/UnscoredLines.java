@@ -5,7 +5,8 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.parasift.classify.internal.parts.layout.SourceRange.Role;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.SourceRange.Role;
 import org.parasift.text.Paragraph;
 
 /** Collects the lines whose result does not come from their own text. */

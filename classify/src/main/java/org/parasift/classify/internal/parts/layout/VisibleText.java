@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.parasift.classify.internal.text.markdown.Block;
 import org.parasift.classify.internal.text.markdown.Inline;
 import org.parasift.classify.internal.text.markdown.Markdown;
+import org.parasift.classify.internal.text.units.Search;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;

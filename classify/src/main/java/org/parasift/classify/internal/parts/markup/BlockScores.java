@@ -81,7 +81,7 @@ public final class BlockScores {
 
     /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
     public static boolean isRescored(double firstScore, float length) {
-        return FirstStageScore.mayBeStory(firstScore) || length >= SENTENCE;
+        return PooledColumns.mayBeStory(firstScore) || length >= SENTENCE;
     }
 
     /** Keeps the most likely prose of a page that would otherwise lose all of it. */

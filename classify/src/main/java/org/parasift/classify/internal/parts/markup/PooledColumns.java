@@ -12,7 +12,10 @@ import org.parasift.classify.internal.parts.markup.BlockFeatures.Columns;
  * <p>A block's <i>branch</i> is the largest element around it that holds less than half of the story, such as a box of
  * teasers or an author's biography. Its <i>class path</i> is the sequence of tags and classes from the root to the block.
  */
-final class PooledColumns {
+public final class PooledColumns {
+    /** A probability of 0.99, in log-odds. */
+    private static final double CERTAIN = 4.6;
+
     /** Prose with a first-stage score below this, a spam probability of 0.18, counts as certainly story. */
     private static final double CERTAIN_STORY = -1.5;
 
@@ -178,14 +181,17 @@ final class PooledColumns {
         columns.add(name, i -> value.applyAsDouble(i) - mean);
     }
 
+    /** Returns whether the score of the first stage leaves any doubt that a block is spam. */
+    public static boolean mayBeStory(double firstScore) {
+        return firstScore < CERTAIN;
+    }
+
     /** Reads only the blocks that may be story, which saves time. The others get a neutral score. */
     private void addWording(WordingScore score) {
         double[] wording = new double[n];
         Arrays.setAll(
                 wording,
-                i -> FirstStageScore.mayBeStory(scores[i])
-                        ? score.of(page.blocks.get(i).text())
-                        : 0);
+                i -> mayBeStory(scores[i]) ? score.of(page.blocks.get(i).text()) : 0);
         columns.add("wording:block", i -> wording[i]);
         columns.add("wording:block-previous", i -> i > 0 ? wording[i - 1] : 0);
         addDifference("relative:wording", i -> wording[i]);

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.parts.network;
 
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.parasift.classify.internal.score.Output;
 
 /**
  * Applies {@link Layers} to consecutive units, and keeps every intermediate value for the backward pass. Owned by one

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.parts.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.classify.internal.score.Output;
 
 /**
  * The dense layers of a network, in the order of the {@link ForwardPass}.

@@ -2,10 +2,10 @@ package org.parasift.classify.internal.parts.network;
 
 import java.util.List;
 import java.util.function.IntFunction;
-import org.parasift.classify.internal.parts.layout.UnitLayout;
-import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
+import org.parasift.classify.internal.text.units.Segment;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.SubwordVectors;

@@ -3,6 +3,8 @@
  *
  * <p>Start with {@code Network}, which holds the stored parts. {@code NetworkInputs} encodes one {@code Window} of units
  * at a time, and {@code ForwardPass} applies the {@code Layers} to it. {@code OwnTerms} explains a score.
+ *
+ * <p>{@code NetworkPass} fills a table with the scores, through the {@code NetworkWorker} of a {@code NetworkScorer}.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.network;

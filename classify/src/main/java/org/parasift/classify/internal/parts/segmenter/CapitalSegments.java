@@ -3,6 +3,8 @@ package org.parasift.classify.internal.parts.segmenter;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.internal.parts.segmenter.CapitalRuns.Run;
+import org.parasift.classify.internal.text.units.Gap;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.features.internal.text.Chars;
 
 /** Lays {@link CapitalRuns} over the segments of a flattened paragraph. The ends of a run count as real line breaks. */

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.text.units.Gap;
 
 /** Scores gaps with three logistic regressions over the same {@link GapFeatures}. Immutable and thread-safe. */
 public final class GapModel {

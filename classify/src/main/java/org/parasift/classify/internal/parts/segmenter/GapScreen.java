@@ -2,6 +2,7 @@ package org.parasift.classify.internal.parts.segmenter;
 
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.text.Punctuation;
+import org.parasift.classify.internal.text.units.Gap;
 import org.parasift.features.internal.text.Chars;
 
 /**

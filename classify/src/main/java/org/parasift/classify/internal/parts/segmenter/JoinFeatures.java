@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.lines.LineEnds;
 import org.parasift.classify.internal.text.lines.TextLines;
+import org.parasift.classify.internal.text.units.Gap;
 import org.parasift.features.internal.text.Chars;
 
 /** Describes the line breaks of an article for the trees of {@link LearnedJoiner}. Owned by one thread. */

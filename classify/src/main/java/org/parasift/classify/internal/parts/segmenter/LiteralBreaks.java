@@ -6,6 +6,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;

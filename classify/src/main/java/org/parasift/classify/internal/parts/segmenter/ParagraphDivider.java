@@ -5,6 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
+import org.parasift.classify.internal.text.units.Gap;
+import org.parasift.classify.internal.text.units.Segment;
 
 /**
  * Cuts a paragraph into segments where the gap model predicts that a line break is missing. Owned by one thread.

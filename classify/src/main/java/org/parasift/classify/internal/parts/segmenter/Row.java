@@ -1,5 +1,7 @@
 package org.parasift.classify.internal.parts.segmenter;
 
+import org.parasift.classify.internal.text.units.Gap;
+
 /** Fills a row of dense features from left to right. */
 public final class Row {
     private final float[] values;

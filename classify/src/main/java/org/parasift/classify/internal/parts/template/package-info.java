@@ -10,6 +10,8 @@
  *   <li>{@code Candidates} collects these, and an {@code Observation} of each in its {@code ExampleArticles}.
  *   <li>{@code TemplateRule} decides each {@code Candidate}.
  * </ol>
+ *
+ * <p>{@code TemplatePass} applies the templates, and {@code TemplateSection} stores them.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.template;

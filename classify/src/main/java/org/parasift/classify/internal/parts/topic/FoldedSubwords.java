@@ -12,12 +12,14 @@ import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.features.internal.vectors.VectorTable;
 
-/** Stores and applies the weights of {@code SubwordWeights}. Immutable and thread-safe. */
+/**
+ * A linear model over pretrained vectors, folded into one weight per subword so that prediction needs no vector table.
+ * Immutable and thread-safe.
+ *
+ * <p>An article's log-odds are the sum of {@code sqrt(count) * weight} over its subwords, divided by its {@link Subwords#norm}.
+ */
 public final class FoldedSubwords {
     private static final int KEY_BITS = 40;
-
-    /** Added to the squared norm, so that a short text has an uncertain prediction. */
-    private static final double NORM_SMOOTHING = 3;
 
     /** The key of each subword and the length of its vector. */
     private final IdfTable lengths;
@@ -70,11 +72,6 @@ public final class FoldedSubwords {
                 Arrays.copyOf(levels, size));
     }
 
-    /** Returns the smoothed length of a vector, given the sum of {@code count * length * length} over its subwords. */
-    public static double norm(double squares) {
-        return Math.sqrt(NORM_SMOOTHING + squares);
-    }
-
     Subwords vocabulary() {
         return vocabulary;
     }
@@ -118,7 +115,7 @@ public final class FoldedSubwords {
             double length = lengths.weight((int) counts.key(i));
             squares += counts.value(i) * length * length;
         }
-        return norm(squares);
+        return Subwords.norm(squares);
     }
 
     void write(ModelWriter to) throws IOException {

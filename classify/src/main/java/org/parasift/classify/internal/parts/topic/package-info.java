@@ -3,6 +3,9 @@
  *
  * <p>{@code TopicClassifier} holds the weights and thresholds, and {@code TopicScorer} applies them. {@code SubwordModel}
  * and {@code FoldedSubwords} are the multilingual part. {@code TopicCorrection} holds what a user's labels change.
+ *
+ * <p>{@code TopicPass} selects the story of an article, without its spam if there is a {@code SpamFreeStory}, and records a
+ * {@code ScoredTopic}.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.topic;

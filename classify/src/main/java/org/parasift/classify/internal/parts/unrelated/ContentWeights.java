@@ -31,7 +31,7 @@ public final class ContentWeights {
     }
 
     /** Refuses a weight that could make a score infinite. */
-    static void requireBounded(double weight) {
+    public static void requireBounded(double weight) {
         if (!(Math.abs(weight) <= MAX_WEIGHT)) {
             throw new IllegalArgumentException(
                     "weight " + weight + " for unrelated paragraphs (expected at most " + MAX_WEIGHT + ")");

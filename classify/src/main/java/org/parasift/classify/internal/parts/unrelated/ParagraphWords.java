@@ -1,6 +1,5 @@
 package org.parasift.classify.internal.parts.unrelated;
 
-import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -46,7 +45,7 @@ public final class ParagraphWords {
         for (int i = 0; i < size(); i++) {
             squares += length(i) * length(i);
         }
-        norm = FoldedSubwords.norm(squares);
+        norm = Subwords.norm(squares);
     }
 
     public int size() {

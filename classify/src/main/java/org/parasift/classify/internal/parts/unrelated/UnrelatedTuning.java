@@ -62,7 +62,7 @@ public final class UnrelatedTuning {
     }
 
     /** Returns the sum of this correction and another one for the same vocabulary. */
-    UnrelatedTuning plus(UnrelatedTuning other) {
+    public UnrelatedTuning plus(UnrelatedTuning other) {
         SortedMap<Integer, Float> bySubword = bySubword();
         other.bySubword().forEach((row, weight) -> bySubword.merge(row, weight, Float::sum));
         float[] sum = direction.clone();

@@ -7,6 +7,9 @@
  * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}. The {@code OffTopicModel}
  * reads both the words and the pairs of a paragraph without an article. {@code TaughtSpam} finds the spam rows of a user's
  * tables by their {@code RowHashes}.
+ *
+ * <p>{@code UnrelatedPass} applies the model to an article, through an {@code UnrelatedScorer}. {@code Readings} describes its
+ * suspects to the safeguards. {@code SingleParagraphPass} and {@code OffTopicPass} apply it to a paragraph without an article.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.unrelated;

@@ -1,12 +1,10 @@
 package org.parasift.classify.internal.pipeline.unit;
 
 import java.util.List;
-import java.util.Optional;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.parts.topic.TopicEvidence;
 
 /** The topic of an article, and the minimum spam score that it gives the article's units. */
 public interface ArticleTopic {
@@ -45,11 +43,6 @@ public interface ArticleTopic {
     /** Returns the status with its probability. */
     default Topic result() {
         return Topic.NOT_CHECKED;
-    }
-
-    /** Returns the input of a correction of the topic model, unless the topic was not checked. */
-    default Optional<TopicEvidence> evidence() {
-        return Optional.empty();
     }
 
     /** Returns the contributions of words to the log-odds of the topic. */

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.pipeline.unit;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.internal.parts.layout.UnitLayout;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.pipeline.unit;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /**
  * One row of a {@link UnitTable}: text that is scored as a whole. It is usually a line, and sometimes

@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
-import org.parasift.classify.internal.pipeline.score.OutputLayer;
+import org.parasift.classify.internal.score.OutputLayer;
 
 /**
  * The probabilities of a unit. {@link #set} is the only place that combines a unit's own scores with the topic of

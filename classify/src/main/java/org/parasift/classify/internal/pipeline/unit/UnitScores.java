@@ -2,8 +2,8 @@ package org.parasift.classify.internal.pipeline.unit;
 
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 
 /** The scores of one unit without the article's topic, and the scorer that can explain them. Reusable. */
 public final class UnitScores {

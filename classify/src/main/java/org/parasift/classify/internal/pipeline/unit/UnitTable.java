@@ -7,11 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.classify.internal.parts.layout.SourceRange;
-import org.parasift.classify.internal.parts.layout.UnitLayout;
-import org.parasift.classify.internal.pipeline.score.TextModelScorer;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.text.units.SourceRange;
+import org.parasift.classify.internal.text.units.UnitLayout;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -20,6 +19,9 @@ import org.parasift.text.Paragraph;
  * communicate only through this table. It reuses its rows for the next article. Owned by one thread.
  */
 public final class UnitTable {
+    /** The code for a language that has not been identified. */
+    public static final String UNKNOWN_LANGUAGE = "und";
+
     /** The most rows that are kept for the next article. */
     private static final int REUSED_ROWS = 4096;
 
@@ -233,9 +235,9 @@ public final class UnitTable {
         language = code;
     }
 
-    /** Returns the code of the article's language, or {@link LanguageDetector#UNKNOWN}. */
+    /** Returns the code of the article's language, or {@link #UNKNOWN_LANGUAGE}. */
     public String language() {
-        return language == null ? LanguageDetector.UNKNOWN : language.get();
+        return language == null ? UNKNOWN_LANGUAGE : language.get();
     }
 
     /** Fills the scores of all units. */

@@ -16,10 +16,10 @@ import org.parasift.classify.TreeParts;
 import org.parasift.classify.internal.legacy.RunGains;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.pass.PredictionPass;
-import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.pipeline.PredictionPass;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.internal.text.units.Segment;
 
 class CapitalRunsTest {
     private static final String HEADLINE = "SENATOR SLAMS PENTAGON OVER DELAYED DRONE CONTRACT";

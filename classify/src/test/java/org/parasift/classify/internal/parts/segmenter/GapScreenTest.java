@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.BuiltInParts;
+import org.parasift.classify.internal.text.units.Segment;
 
 class GapScreenTest {
     private static final String STORY =
