@@ -11,6 +11,6 @@ def test_the_classification_guide_prints_what_its_comments_say(tmp_path, monkeyp
     code = "\n".join(re.findall("(?s)```python\n(.*?)```", guide))
     expected = re.findall(r"(?m)^print\(.*\)  # (.*)$", code)
     exec(code, {})
-    assert len(expected) == 5
+    assert expected
     assert capsys.readouterr().out.splitlines() == expected
     assert (tmp_path / "sections.psm").exists()

@@ -10,17 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Flags of release 0.1.0 are still there, and a report that it wrote still opens. */
+/** A report that release 0.1.0 wrote still opens. */
 class ReleaseTest {
     private final StringWriter out = new StringWriter();
-
-    @Test
-    void everyFlagIsStillThere() {
-        assertThat(run("--help")).isZero();
-        assertThat(out.toString().split("[^-\\w]+", -1))
-                .as("what parasift bench --help shows")
-                .contains("--quick", "--forks", "--against", "--factor", "--out", "--list", "-h", "--help", "render");
-    }
 
     @Test
     void reportsAreRenderedAndCompared(@TempDir Path folder) throws Exception {

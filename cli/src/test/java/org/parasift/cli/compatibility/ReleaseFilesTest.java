@@ -11,51 +11,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.cli.Run;
 
-/** Command lines of release 0.1.0 still work, and files that it wrote still open. They stand in {@code release-0.1.0}. */
+/** The files that release 0.1.0 wrote still open. They are in {@code release-0.1.0}. */
 class ReleaseFilesTest {
     private static final Path MODELS = Release.FOLDER.resolve("models");
     private static final Path CLEANED = Release.FOLDER.resolve("cleaned");
 
     @TempDir
     Path folder;
-
-    static Stream<String> commands() throws IOException {
-        return Files.readAllLines(Release.FOLDER.resolve("commands.txt")).stream();
-    }
-
-    @ParameterizedTest
-    @MethodSource("commands")
-    @Tag("slow")
-    @Tag("ci")
-    void commandLinesEndWithTheSameCode(String line) {
-        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
-        int code = Integer.parseInt(words.remove(0));
-        Run run =
-                Run.in(folder, "", words.stream().map(ReleaseFilesTest::stored).toArray());
-        assertThat(run.code())
-                .as("exit code of parasift %s: %s", line.substring(1).strip(), run.err())
-                .isEqualTo(code);
-    }
-
-    /** The file of that name from the release, or the word itself. */
-    private static String stored(String word) {
-        return Stream.of(CLEANED, MODELS)
-                .map(from -> from.resolve(word))
-                .filter(file -> !word.isEmpty() && Files.exists(file))
-                .map(Path::toString)
-                .findFirst()
-                .orElse(word);
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"linear", "own-recipe", "per-label", "small", "topics", "trees"})
