@@ -369,7 +369,7 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <directory>${maven.multiModuleProjectDirectory}/src/test/resources</directory>
+        <directory>${maven.multiModuleProjectDirectory}/testing/resources</directory>
       </testResource>
     </testResources>
     <pluginManagement>
@@ -384,7 +384,7 @@
                 <!-- Shared as source, because a test jar would have to be built before any module could be tested alone. -->
                 <compileSourceRoots>
                   <root>${project.build.testSourceDirectory}</root>
-                  <root>${maven.multiModuleProjectDirectory}/src/test/java</root>
+                  <root>${maven.multiModuleProjectDirectory}/testing/java</root>
                 </compileSourceRoots>
               </configuration>
             </execution>
@@ -513,6 +513,11 @@
           <version>3.12.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/main/java/**/*.java</include>
+                <include>src/test/java/**/*.java</include>
+                <include>testing/java/**/*.java</include>
+              </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>

@@ -6,7 +6,7 @@ trap clean_up EXIT
 
 # The time limit of each step, in seconds. It is below the GitHub workflow's, which would not name the step.
 step_limit=2700
-time_limit=$PWD/src/test/sh/time-limit.sh
+time_limit=$PWD/testing/time-limit.sh
 trap 'exit 124' ALRM
 
 # Maven is faster with large pages, which Linux may provide only on request. Options from the environment may select ZGC,

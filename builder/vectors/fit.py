@@ -61,7 +61,7 @@ class Table:
     subwords: Subwords
 
     @staticmethod
-    def of(entries: list[str], vectors: Floats) -> "Table":
+    def of(entries: list[str], vectors: Floats) -> Table:
         """Indexes the entries."""
         return Table(entries, vectors, Subwords(entries))
 

@@ -18,13 +18,13 @@ class Equations:
     targets: Floats
 
     @staticmethod
-    def weighted(counts: csr_array, targets: Floats, weights: Floats) -> "Equations":
+    def weighted(counts: csr_array, targets: Floats, weights: Floats) -> Equations:
         """Multiplies the squared error of each text by a weight."""
         factors = np.sqrt(weights).astype(np.float32)[:, None]
         return Equations(counts.multiply(factors).tocsr(), targets * factors)
 
     @staticmethod
-    def joined(parts: Sequence["Equations"]) -> "Equations":
+    def joined(parts: Sequence[Equations]) -> Equations:
         """Combines several systems."""
         return Equations(vstack([part.counts for part in parts], "csr"), np.vstack([part.targets for part in parts]))
 

@@ -12,7 +12,7 @@ name=${1##*/}
 room=$(mktemp -d)
 trap 'chmod -R u+w "$room"; rm -rf "$room" || :' EXIT
 trap 'exit 124' ALRM
-sh "$(dirname "$0")/../../../src/test/sh/time-limit.sh" unpacked.sh "${TEST_TIMEOUT:-1800}" $$ &
+sh "$(dirname "$0")/../../../testing/time-limit.sh" unpacked.sh "${TEST_TIMEOUT:-1800}" $$ &
 
 fail() {
     echo "unpacked.sh: $1" >&2

@@ -25,6 +25,7 @@ import org.parasift.cli.Run;
 class DocsTest {
     private static final Path ARCHITECTURE = Run.PROJECT.resolve("docs/internals/architecture.md");
     private static final Path EXTENDING = Run.PROJECT.resolve("docs/internals/extending.md");
+    private static final Path ARCHIVE = Run.PROJECT.resolve("docs/changelog-archive.md");
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#]+)");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z]\\w*[a-z]\\w*(\\.\\w+)*(\\(\\))?");
@@ -32,9 +33,10 @@ class DocsTest {
 
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
 
+    /** Returns the pages that describe the current release. */
     static Stream<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Run.PROJECT.resolve("docs"))) {
-            List<Path> pages = docs.filter(file -> file.toString().endsWith(".md"))
+            List<Path> pages = docs.filter(file -> file.toString().endsWith(".md") && !file.equals(ARCHIVE))
                     .sorted()
                     .toList();
             return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md").map(Run.PROJECT::resolve), pages.stream());
@@ -51,8 +53,12 @@ class DocsTest {
         }
     }
 
+    static Stream<Path> changelogs() {
+        return Stream.of(Run.PROJECT.resolve("CHANGELOG.md"), ARCHIVE);
+    }
+
     @ParameterizedTest
-    @MethodSource({"pages", "builderPages"})
+    @MethodSource({"pages", "builderPages", "changelogs"})
     void linksLeadToFiles(Path page) throws IOException {
         assertThat(LINK.matcher(Files.readString(page)).results().map(link -> link.group(1)))
                 .as("files that %s links to", page)
