@@ -34,6 +34,11 @@
       <artifactId>parasift-train</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional in parasift-train. -->
+      <groupId>ml.dmlc</groupId>
+      <artifactId>xgboost4j_2.12</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
