@@ -160,6 +160,13 @@
         <groupId>org.tribuo</groupId>
         <artifactId>tribuo-classification-xgboost</artifactId>
         <version>${tribuo.version}</version>
+        <exclusions>
+          <!-- XGBoost is optional, and Tribuo names 1.6.2, which has no ARM libraries. -->
+          <exclusion>
+            <groupId>ml.dmlc</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.tribuo</groupId>
@@ -199,7 +206,7 @@
         <version>${tribuo.version}</version>
       </dependency>
       <dependency>
-        <!-- Tribuo's default, 1.6.2, has no ARM libraries; 3.4.0 fails the parity check in TreeFitter. -->
+        <!-- "Dependencies" in CONTRIBUTING.md says why this version is held back. -->
         <groupId>ml.dmlc</groupId>
         <artifactId>xgboost4j_2.12</artifactId>
         <version>${xgboost.version}</version>

@@ -71,7 +71,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- The next three are declared directly, so that users get these versions instead of the ones that Tribuo names. -->
+    <!-- The next two are declared directly, so that users get these versions instead of the ones that Tribuo names. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
@@ -81,8 +81,10 @@
       <artifactId>commons-lang3</artifactId>
     </dependency>
     <dependency>
+      <!-- 16 MB of native code, which only the training of trees needs. XGBoostLibrary reports that it is missing. -->
       <groupId>ml.dmlc</groupId>
       <artifactId>xgboost4j_2.12</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.github.spullara.mustache.java</groupId>

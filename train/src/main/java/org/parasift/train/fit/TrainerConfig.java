@@ -55,7 +55,14 @@ public final class TrainerConfig {
         this.source = source;
         this.name = name;
         this.trainers = trainers;
-        this.prototype = trainers.get();
+        try {
+            this.prototype = trainers.get();
+        } catch (NoClassDefFoundError e) {
+            if (String.valueOf(e.getMessage()).startsWith("ml/dmlc/")) {
+                XGBoostLibrary.require();
+            }
+            throw e;
+        }
     }
 
     /**
@@ -87,6 +94,7 @@ public final class TrainerConfig {
      * @param file the configuration file
      * @return the configuration
      * @throws InputException if the file is missing or malformed, or does not describe exactly one trainer
+     * @throws java.io.UncheckedIOException if the trainer needs the optional dependency XGBoost, and that is missing
      */
     public static TrainerConfig read(Path file) {
         if (!Files.isRegularFile(file) || !file.toString().matches("(?s).*\\.(xml|json)")) {

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
+import java.io.UncheckedIOException;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.fit.TrainerConfig;
 
 /** Compiles and runs the Java examples in the README and the guides against the installed jars. */
 class LibraryExamplesTest {
@@ -122,8 +126,12 @@ class LibraryExamplesTest {
     }
 
     @Test
-    void resolvedXGBoostHasArmLibraries() {
-        assertNotNull(getClass().getResource("/lib/macos/aarch64/libxgboost4j.dylib"));
+    void theOptionalXGBoostIsAbsentAndItsTrainerNamesIt() {
+        assertNull(getClass().getResource("/ml/dmlc/xgboost4j/java/XGBoost.class"));
+        Path config = ROOT.resolve("train/configs/xgboost.xml");
+        String message = assertThrows(UncheckedIOException.class, () -> TrainerConfig.read(config))
+                .getMessage();
+        assertTrue(message.contains("ml.dmlc:xgboost4j_2.12:"), message);
     }
 
     @Test

@@ -6,8 +6,13 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Loads XGBoost's native library once, so that a command can fail before it does any work. Thread-safe. */
+/**
+ * Loads the optional dependency XGBoost and its native library once, so that a command can fail before it does any work.
+ * Thread-safe.
+ */
 public final class XGBoostLibrary {
+    static final String ARTIFACT = "ml.dmlc:xgboost4j_2.12:3.0.4";
+
     private static final Optional<String> PROBLEM = load();
 
     private XGBoostLibrary() {}
@@ -32,7 +37,10 @@ public final class XGBoostLibrary {
         try {
             Class.forName("ml.dmlc.xgboost4j.java.XGBoostJNI");
             return Optional.empty();
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException _) {
+            return Optional.of(
+                    "cannot load XGBoost: it is not on the class path; add the Maven dependency " + ARTIFACT);
+        } catch (LinkageError e) {
             return Optional.of(describe(System.getProperty("os.name"), System.getProperty("os.arch"), e));
         } finally {
             logger.setLevel(level);
