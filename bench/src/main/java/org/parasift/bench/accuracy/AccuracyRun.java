@@ -94,7 +94,7 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
                 try {
                     List<TunedCompetitor.Result> results = competitor.run(texts, folder, say);
                     for (TunedCompetitor.Result result : results) {
-                        rows.add(row(result, results.get(0), asked));
+                        rows.add(row(result, results.getFirst(), asked));
                         say.accept(String.format(
                                 Locale.ROOT, "%s: %s: %.4f", set, result.who(), (double) result.right() / asked));
                     }

@@ -120,7 +120,7 @@ public record Profile(int forks, int warmups, int iterations, int millis, int by
             }
         }
         return byBenchmark.values().stream()
-                .map(all -> new RunResult(all.get(0).getParams(), all))
+                .map(all -> new RunResult(all.getFirst().getParams(), all))
                 .toList();
     }
 

@@ -62,14 +62,17 @@ public final class TribuoPipeline {
 
     /** Returns Tribuo's trainer for these settings. SVMs use the dual solver, which is Tribuo's default. */
     static Trainer<Label> trainer(TrainerSpec spec) {
-        if (spec instanceof TrainerSpec.Logistic of) {
-            return new LinearSGDTrainer(
-                    new LogMulticlass(), new AdaGrad(of.rate(), of.epsilon()), of.epochs(), -1, 1, SEED);
-        }
-        TrainerSpec.LibLinear of = (TrainerSpec.LibLinear) spec;
-        boolean svm = of.loss() == TrainerSpec.LibLinear.Loss.SVM;
-        var type = new LinearClassificationType(svm ? LinearType.L2R_L2LOSS_SVC_DUAL : LinearType.L2R_LR);
-        return new LibLinearClassificationTrainer(type, of.cost(), 1000, of.eps(), SEED);
+        return switch (spec) {
+            case TrainerSpec.Logistic(int epochs, double rate, double epsilon) ->
+                new LinearSGDTrainer(new LogMulticlass(), new AdaGrad(rate, epsilon), epochs, -1, 1, SEED);
+            case TrainerSpec.LibLinear(var loss, double cost, double eps, boolean _) -> {
+                boolean svm = loss == TrainerSpec.LibLinear.Loss.SVM;
+                var type = new LinearClassificationType(svm ? LinearType.L2R_L2LOSS_SVC_DUAL : LinearType.L2R_LR);
+                yield new LibLinearClassificationTrainer(type, cost, 1000, eps, SEED);
+            }
+            case TrainerSpec.NaiveBayes _, TrainerSpec.Tribuo _ ->
+                throw new IllegalArgumentException(spec + " (expected logistic or liblinear)");
+        };
     }
 
     /** Extracts features and fits a model with the given trainer. */

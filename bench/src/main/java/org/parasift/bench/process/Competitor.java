@@ -83,7 +83,7 @@ public record Competitor(
 
     /** Returns another Parasift command that runs on the trained model and its training rows. */
     List<String> onTrainingRows(String verb, Inputs inputs) {
-        String launcher = train.apply(inputs).get(0);
+        String launcher = train.apply(inputs).getFirst();
         return List.of(
                 launcher, verb, inputs.csv().toString(), "-m", model(inputs).toString());
     }

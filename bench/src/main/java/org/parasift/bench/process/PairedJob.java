@@ -47,7 +47,7 @@ final class PairedJob {
     }
 
     int rounds() {
-        return runs.get(0).size();
+        return runs.getFirst().size();
     }
 
     /** Returns the time of all runs so far. */

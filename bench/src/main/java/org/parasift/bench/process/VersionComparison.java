@@ -135,7 +135,7 @@ public final class VersionComparison implements AutoCloseable {
             throws IOException, InterruptedException {
         for (Path file : files) {
             Workload workload = workload(name + Programs.lineCount(file), "", file, "articles");
-            if (file.equals(files.get(0))) {
+            if (file.equals(files.getFirst())) {
                 warmUp(workload, tasks.apply(file));
             }
             jobs.add(new PairedJob(workload, setting, tasks.apply(file)));

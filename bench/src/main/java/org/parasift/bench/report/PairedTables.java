@@ -1,10 +1,10 @@
 package org.parasift.bench.report;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.SequencedCollection;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.train.internal.html.BarChart;
@@ -24,8 +24,8 @@ final class PairedTables {
 
     /** States Parasift's times on the first and last input of the first setting. */
     static String finding(List<PairedResult> results) {
-        List<PairedResult> setting = bySetting(results).iterator().next();
-        PairedResult first = setting.get(0);
+        List<PairedResult> setting = bySetting(results).getFirst();
+        PairedResult first = setting.getFirst();
         List<String> times = Stream.of(first, setting.getLast())
                 .map(result ->
                         result.input() + " in " + Numbers.plain(result.ours().seconds()) + " s")
@@ -38,10 +38,10 @@ final class PairedTables {
         return bySetting(results).stream().map(PairedTables::table).toList();
     }
 
-    private static Collection<List<PairedResult>> bySetting(List<PairedResult> results) {
+    private static SequencedCollection<List<PairedResult>> bySetting(List<PairedResult> results) {
         return results.stream()
                 .collect(Collectors.groupingBy(PairedResult::setting, LinkedHashMap::new, Collectors.toList()))
-                .values();
+                .sequencedValues();
     }
 
     private static Table table(List<PairedResult> setting) {
@@ -64,7 +64,7 @@ final class PairedTables {
             String label = oneBaseline ? result.input() : result.baseline();
             bars.add(new BarChart.Bar("", label, time.value(), time.low(), time.high(), times(time.value()), true));
         }
-        return new Table("How long does cleaning take " + setting.get(0).setting() + "?", "", HEAD, rows)
+        return new Table("How long does cleaning take " + setting.getFirst().setting() + "?", "", HEAD, rows)
                 .withChart(new BarChart("Time ratio, lower is better", bars));
     }
 

@@ -64,6 +64,6 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
                 .filter(m -> m.ours() && m.name().equals("parasift"))
                 .findFirst()
                 .or(() -> fastestFirst.stream().filter(Measurement::ours).findFirst())
-                .orElse(fastestFirst.get(0));
+                .orElse(fastestFirst.getFirst());
     }
 }

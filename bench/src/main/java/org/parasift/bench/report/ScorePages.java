@@ -16,7 +16,7 @@ final class ScorePages {
     private ScorePages() {}
 
     static ScoreReport present(ScoreReport report) {
-        if (report.tables().isEmpty() || report.tables().get(0).rows().isEmpty()) {
+        if (report.tables().isEmpty() || report.tables().getFirst().rows().isEmpty()) {
             return report;
         }
         return switch (report.name()) {
@@ -84,10 +84,10 @@ final class ScorePages {
     }
 
     private static ScoreReport spark(ScoreReport report) {
-        Table stored = report.tables().get(0);
+        Table stored = report.tables().getFirst();
         List<BarChart.Bar> bars = new ArrayList<>();
         List<String> speeds = new ArrayList<>();
-        String largest = stored.cell(stored.rows().get(0), "MB").text();
+        String largest = stored.cell(stored.rows().getFirst(), "MB").text();
         for (List<TableValue> row : stored.rows()) {
             String program = stored.cell(row, "").text();
             String size = stored.cell(row, "MB").text();

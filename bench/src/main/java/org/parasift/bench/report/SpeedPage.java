@@ -34,20 +34,21 @@ public final class SpeedPage {
         Map<String, List<Measurement>> groups = unpairedGroups(report);
         groups.values()
                 .forEach(group -> byQuestion
-                        .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
+                        .computeIfAbsent(
+                                benchmark(group.getFirst()) + group.getFirst().question(), first -> new ArrayList<>())
                         .add(group));
         List<List<List<Measurement>>> sections = new ArrayList<>(byQuestion.values());
         sections.sort(Comparator.comparingInt(
-                section -> rank(report.run(), section.get(0).get(0))));
+                section -> rank(report.run(), section.getFirst().getFirst())));
         List<Table> tables = new ArrayList<>(PairedTables.tables(pairs));
         for (List<List<Measurement>> section : sections) {
-            Measurement first = section.get(0).get(0);
+            Measurement first = section.getFirst().getFirst();
             String name = section.size() == 1 ? first.group() : benchmark(first);
             tables.add(table(section, (tables.isEmpty() ? "" : finding(section) + " ") + "Benchmark: `" + name + "`."));
         }
         String text = describeBars(report.measurements())
                 + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
-        List<List<Measurement>> lead = sections.isEmpty() ? List.of() : sections.get(0);
+        List<List<Measurement>> lead = sections.isEmpty() ? List.of() : sections.getFirst();
         String finding = lead.isEmpty() ? "" : finding(lead);
         if (!pairs.isEmpty()) {
             finding = PairedTables.finding(pairs);
@@ -110,13 +111,13 @@ public final class SpeedPage {
 
     /** Names the page after its first benchmark, its input file and the JDK. */
     private static String title(RunInfo run, List<List<Measurement>> first) {
-        String name = first.isEmpty() ? "" : benchmark(first.get(0).get(0));
+        String name = first.isEmpty() ? "" : benchmark(first.getFirst().getFirst());
         String input = "";
         if (name.equals("EndToEnd")) {
             String[] parts = run.title().split(", ", 2);
             input = " on " + (parts.length > 1 ? parts[1].replace("-train.csv", "") : "generated text");
         } else if (name.equals("Tokenizers") && (first.size() > 1 || run.input().contains("generat"))) {
-            input = " on " + variant(first.getLast().get(0));
+            input = " on " + variant(first.getLast().getFirst());
         }
         return TITLES.getOrDefault(name, "Speed of " + run.title()) + input + " ("
                 + run.jdk().replaceFirst(".* VM (\\d+).*", "JDK $1") + ")";
@@ -146,7 +147,7 @@ public final class SpeedPage {
                 overlap |= overlap(ours, best.get());
             }
         }
-        Measurement ours = Report.yardstick(section.get(0));
+        Measurement ours = Report.yardstick(section.getFirst());
         String name = ours.label().matches("(?i)parasift[^,]*") ? ours.label() : "“" + ours.label() + "”";
         String sentence = name.replaceFirst("^parasift.*", "`$0`") + " runs at " + Numbers.list(speeds);
         if (ratios.getCount() == 0) {
@@ -160,8 +161,8 @@ public final class SpeedPage {
                 .toList();
         return sentence + ", " + (ratios.getCount() == 1 ? "" : Numbers.ratio(ratios.getMin()) + " to ")
                 + Numbers.ratio(ratios.getMax()) + " the speed of the fastest baseline"
-                + (baselines.size() == 1 ? " (" + baselines.get(0) + ")" : "")
-                + (section.size() == 1 ? accuracy(section.get(0)) : "")
+                + (baselines.size() == 1 ? " (" + baselines.getFirst() + ")" : "")
+                + (section.size() == 1 ? accuracy(section.getFirst()) : "")
                 + (!overlap ? "." : section.size() == 1 ? "; their error bars overlap." : "; some error bars overlap.");
     }
 
@@ -190,7 +191,7 @@ public final class SpeedPage {
 
     private static Table table(List<List<Measurement>> section, String text) {
         List<Measurement> all = section.stream().flatMap(List::stream).toList();
-        Measurement first = all.get(0);
+        Measurement first = all.getFirst();
         Map<String, Function<Measurement, String>> columns = columns(all);
         boolean variants = section.size() > 1;
         List<List<Object>> rows = new ArrayList<>();
@@ -217,11 +218,11 @@ public final class SpeedPage {
     }
 
     private static Map<String, Function<Measurement, String>> columns(List<Measurement> all) {
-        String items = all.get(0).items();
+        String items = all.getFirst().items();
         // Whole programs have no allocation figures, and their range is part of the "seconds" column.
         boolean programs = all.stream().allMatch(SpeedPage::isProgram);
         Map<String, Function<Measurement, String>> columns = new LinkedHashMap<>();
-        columns.put(all.get(0).unit(), m -> Numbers.plain(m.value()));
+        columns.put(all.getFirst().unit(), m -> Numbers.plain(m.value()));
         if (!programs) {
             columns.put("Error", Numbers::whisker);
         }

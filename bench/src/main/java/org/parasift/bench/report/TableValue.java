@@ -29,19 +29,16 @@ public record TableValue(String text, Object json, boolean isNumber, boolean isS
 
     /** Formats a {@code String}, an integer, a {@code Double} or an {@link Estimate}. */
     public static TableValue of(Object value) {
-        if (value instanceof TableValue ready) {
-            return ready;
-        }
-        if (value instanceof Estimate of) {
-            String text = digits(of.value) + " (" + digits(of.low) + "–" + digits(of.high) + ")";
-            return new TableValue(text, of.rounded(), true, false);
-        }
-        if (value instanceof Double share) {
-            return new TableValue(digits(share), round(share), true, false);
-        }
-        return value instanceof Number count
-                ? new TableValue(NumberFormats.grouped(count.longValue()), count, true, false)
-                : new TableValue((String) value, value, false, false);
+        return switch (value) {
+            case TableValue ready -> ready;
+            case Estimate of -> {
+                String text = digits(of.value) + " (" + digits(of.low) + "–" + digits(of.high) + ")";
+                yield new TableValue(text, of.rounded(), true, false);
+            }
+            case Double share -> new TableValue(digits(share), round(share), true, false);
+            case Number count -> new TableValue(NumberFormats.grouped(count.longValue()), count, true, false);
+            default -> new TableValue((String) value, value, false, false);
+        };
     }
 
     /** Creates a cell in bold. */

@@ -158,7 +158,7 @@ public enum BenchText {
         return Stream.of(sample.split("(?m)^(?== )"))
                 .map(block -> block.lines().toList()) // a heading and its paragraphs
                 .map(block -> new MarkovText(
-                        block.subList(1, block.size()), !block.get(0).endsWith(" unspaced")))
+                        block.subList(1, block.size()), !block.getFirst().endsWith(" unspaced")))
                 .toList();
     }
 

@@ -39,7 +39,7 @@ final class MarkovText {
                             : paragraph.codePoints().mapToObj(Character::toString))
                     .filter(piece -> !piece.isEmpty())
                     .toList();
-            openings.add(pieces.get(0));
+            openings.add(pieces.getFirst());
             for (int i = 0; i < pieces.size(); i++) {
                 String next = i + 1 < pieces.size() ? pieces.get(i + 1) : "";
                 followers.computeIfAbsent(pieces.get(i), k -> new ArrayList<>()).add(next);

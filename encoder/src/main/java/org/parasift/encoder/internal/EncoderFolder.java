@@ -163,7 +163,7 @@ record EncoderFolder(
             throw Failures.incomplete(path, "no ONNX file");
         }
         if (graphs.size() == 1) {
-            return graphs.get(0);
+            return graphs.getFirst();
         }
         return Stream.concat(preferred.stream(), USUAL_GRAPHS.stream())
                 .filter(graphs::contains)

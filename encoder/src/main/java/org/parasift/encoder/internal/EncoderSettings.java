@@ -130,7 +130,7 @@ record EncoderSettings(
                 modes.add(field.getKey().substring(MODE.length() + 1));
             }
         }
-        Optional<Pooling> known = modes.size() == 1 ? Pooling.named(modes.get(0)) : Optional.empty();
+        Optional<Pooling> known = modes.size() == 1 ? Pooling.named(modes.getFirst()) : Optional.empty();
         return known.orElseThrow(() -> Failures.unsupported(
                 file, "the pooling modes " + modes + ", instead of one of " + List.of(Pooling.values())));
     }

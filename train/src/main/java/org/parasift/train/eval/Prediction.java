@@ -75,7 +75,7 @@ public record Prediction(
     }
 
     private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
-        Example first = rows.get(0);
+        Example first = rows.getFirst();
         List<Verdict> verdicts = classifier.classify(first.input());
         DecisionPolicy policy = classifier.model().policy();
         return rows.stream()

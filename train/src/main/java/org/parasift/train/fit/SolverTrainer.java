@@ -98,22 +98,19 @@ public final class SolverTrainer implements Trainer<Label> {
 
     private LinearFit solve(TrainerSpec spec, Dataset<Label> examples) {
         FeatureMatrix rows = MatrixDataset.matrixOf(examples);
-        if (spec instanceof TrainerSpec.Logistic logistic) {
-            return LogisticTrainer.train(rows, logistic.epochs(), logistic.rate(), logistic.epsilon(), seed);
-        }
-        if (spec instanceof TrainerSpec.NaiveBayes bayes) {
-            return NaiveBayesTrainer.train(rows, bayes.alpha());
-        }
-        if (spec instanceof TrainerSpec.LibLinear linear) {
-            LibLinearProblem problem = new LibLinearProblem(
-                    linear.loss() == TrainerSpec.LibLinear.Loss.SVM, linear.cost(), linear.eps(), linear.balanced());
-            // The logistic regressions of a multi-label model share their features.
-            return MatrixDataset.sharedFeatures(examples)
-                    .map(packed -> LibLinearSolver.logistic(problem, rows, packed, seed))
-                    .orElseGet(() -> LibLinearSolver.solve(problem, rows, seed));
-        }
-
-        throw new IllegalStateException("no solver for " + spec);
+        return switch (spec) {
+            case TrainerSpec.Logistic(int epochs, double rate, double epsilon) ->
+                LogisticTrainer.train(rows, epochs, rate, epsilon, seed);
+            case TrainerSpec.NaiveBayes(double alpha) -> NaiveBayesTrainer.train(rows, alpha);
+            case TrainerSpec.LibLinear(var loss, double cost, double eps, boolean balanced) -> {
+                var problem = new LibLinearProblem(loss == TrainerSpec.LibLinear.Loss.SVM, cost, eps, balanced);
+                // The logistic regressions of a multi-label model share their features.
+                yield MatrixDataset.sharedFeatures(examples)
+                        .map(packed -> LibLinearSolver.logistic(problem, rows, packed, seed))
+                        .orElseGet(() -> LibLinearSolver.solve(problem, rows, seed));
+            }
+            case TrainerSpec.Tribuo _ -> throw new IllegalStateException("no solver for " + spec);
+        };
     }
 
     @Override

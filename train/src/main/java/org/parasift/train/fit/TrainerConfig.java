@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -124,7 +125,7 @@ public final class TrainerConfig {
     }
 
     private static String findTrainer(Path file, ConfigurationManager manager) {
-        Set<String> trainers = new TreeSet<>();
+        SortedSet<String> trainers = new TreeSet<>();
         Set<String> referenced = new TreeSet<>();
         for (String name : new TreeSet<>(manager.getComponentNames())) {
             ConfigurationData data = manager.getConfigurationData(name).orElseThrow();
@@ -141,7 +142,7 @@ public final class TrainerConfig {
             String found = trainers.isEmpty() ? "no trainer" : "several trainers: " + String.join(", ", trainers);
             throw invalid(file, found, "one component of type org.tribuo.Trainer, or one named '" + DEFAULT_NAME + "'");
         }
-        return trainers.iterator().next();
+        return trainers.getFirst();
     }
 
     private static Class<?> type(Path file, ConfigurationData data) {
@@ -155,9 +156,13 @@ public final class TrainerConfig {
 
     /** OLCUT reads a JSON number or boolean as null, and would then silently use the default. */
     private static List<String> values(Path file, String name, Property property) {
-        List<SimpleProperty> items = property instanceof ListProperty list ? list.getSimpleList() : List.of();
+        List<SimpleProperty> items = switch (property) {
+            case SimpleProperty simple -> List.of(simple);
+            case ListProperty list -> list.getSimpleList();
+            default -> List.of();
+        };
         List<String> values = new ArrayList<>();
-        for (SimpleProperty item : property instanceof SimpleProperty simple ? List.of(simple) : items) {
+        for (SimpleProperty item : items) {
             if (item.getValue() == null) {
                 throw invalid(file, "property " + name + " is not a string", "a quoted value, such as \"5\"");
             }

@@ -42,14 +42,14 @@ public record CrossValidator(int threads) {
 
         /** Predicts the only label of training rows that are not {@linkplain #canTrain enough for a model}. */
         public static Fold constant(List<Example> train, List<String> labels, List<Example> test) {
-            String only = train.isEmpty() ? labels.get(0) : train.get(0).label();
+            String only = train.isEmpty() ? labels.getFirst() : train.getFirst().label();
             return new Fold(Optional.empty(), Prediction.ofRule(labels, test, row -> only));
         }
     }
 
     /** Returns whether rows have the two labels that training requires. */
     public static boolean canTrain(List<Example> rows) {
-        return rows.stream().anyMatch(row -> !row.label().equals(rows.get(0).label()));
+        return rows.stream().anyMatch(row -> !row.label().equals(rows.getFirst().label()));
     }
 
     /** Calls {@code fold} with each fold index, from several threads, and returns the results in order. */

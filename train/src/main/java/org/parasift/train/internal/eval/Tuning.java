@@ -137,11 +137,11 @@ public record Tuning(
         PredictionTable table = Predictions.table(labels, predictions, units::of);
         ThresholdCounts rows = counts(table);
         ThresholdSearch search = new ThresholdSearch(rows, seed);
-        ThresholdSearch.Choice choice = goal instanceof MinKept kept
-                ? search.kept(kept.share)
-                : goal instanceof MinPrecision precision
-                        ? search.dropPrecision(precision.share)
-                        : search.cost(((LeastCost) goal).fp, ((LeastCost) goal).fn);
+        ThresholdSearch.Choice choice = switch (goal) {
+            case MinKept(double share) -> search.kept(share);
+            case MinPrecision(double share) -> search.dropPrecision(share);
+            case LeastCost(double fp, double fn) -> search.cost(fp, fn);
+        };
         double drop = choice.threshold();
         double from = Math.min(drop, review.orElse(EVEN));
         DecisionPolicy policy = new DecisionPolicy(Baselines.SPAM, from, drop);
@@ -230,11 +230,13 @@ public record Tuning(
 
     /** Returns a copy with the counts of another run with the same thresholds. */
     public Tuning with(Decisions counts) {
-        double metric = goal instanceof LeastCost cost
-                ? (cost.fp * (counts.dropped() - counts.droppedSpam())
-                                + cost.fn * (counts.spam() - counts.droppedSpam()))
-                        / (counts.spam() + counts.rest())
-                : goal instanceof MinKept ? counts.kept() : counts.precision();
+        double metric = switch (goal) {
+            case MinKept _ -> counts.kept();
+            case MinPrecision _ -> counts.precision();
+            case LeastCost(double fp, double fn) ->
+                (fp * (counts.dropped() - counts.droppedSpam()) + fn * (counts.spam() - counts.droppedSpam()))
+                        / (counts.spam() + counts.rest());
+        };
         return new Tuning(goal, policy, supported, metric, bound, counts, articles, units);
     }
 
@@ -255,9 +257,11 @@ public record Tuning(
     }
 
     private static Optional<Double> share(Goal goal) {
-        return goal instanceof MinKept kept
-                ? Optional.of(kept.share)
-                : goal instanceof MinPrecision precision ? Optional.of(precision.share) : Optional.empty();
+        return switch (goal) {
+            case MinKept(double share) -> Optional.of(share);
+            case MinPrecision(double share) -> Optional.of(share);
+            case LeastCost _ -> Optional.empty();
+        };
     }
 
     /** Returns the result as JSON with a stable key order. */

@@ -25,6 +25,7 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LinearFit;
@@ -136,8 +137,8 @@ public final class BinaryRelevance {
 
     /** Returns whether a trainer gives linear models, which is required. */
     public static boolean supports(TrainerSpec trainer) {
-        return !(trainer instanceof TrainerSpec.Tribuo configured)
-                || TribuoExport.isLinear(configured.config().prototype());
+        return !(trainer instanceof TrainerSpec.Tribuo(TrainerConfig config))
+                || TribuoExport.isLinear(config.prototype());
     }
 
     /** Trains on all texts. */

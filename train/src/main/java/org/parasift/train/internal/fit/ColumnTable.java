@@ -50,7 +50,7 @@ public final class ColumnTable {
     int[] varyingColumns() {
         return IntStream.range(0, columns.size())
                 .filter(c -> c == 0
-                        || rows.stream().anyMatch(row -> Float.compare(row.values[c], rows.get(0).values[c]) != 0))
+                        || rows.stream().anyMatch(row -> Float.compare(row.values[c], rows.getFirst().values[c]) != 0))
                 .toArray();
     }
 

@@ -14,6 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.tribuo.Provenances;
@@ -57,9 +58,9 @@ public final class ExtractedRows {
      * solvers, and of Tribuo's linear SGD, LibLinear, naive Bayes and XGBoost tree trainers.
      */
     public static boolean canExport(TrainerSpec trainer) {
-        return !(trainer instanceof TrainerSpec.Tribuo configured)
-                || TribuoExport.isLinear(configured.config().prototype())
-                || BoostedTrainer.supports(configured.config());
+        return !(trainer instanceof TrainerSpec.Tribuo(TrainerConfig config))
+                || TribuoExport.isLinear(config.prototype())
+                || BoostedTrainer.supports(config);
     }
 
     /** {@return the recipe that the features were extracted with} */
@@ -69,9 +70,8 @@ public final class ExtractedRows {
 
     /** Trains on all rows. Throws {@link ParityException} if the export does not reproduce the trained probabilities. */
     public Model fit(TrainerSpec trainer, long seed) {
-        if (trainer instanceof TrainerSpec.Tribuo configured && BoostedTrainer.supports(configured.config())) {
-            BoostedTrainer.Trained trees =
-                    BoostedTrainer.train(configured.config(), examples, labels(examples), recipe);
+        if (trainer instanceof TrainerSpec.Tribuo(TrainerConfig config) && BoostedTrainer.supports(config)) {
+            BoostedTrainer.Trained trees = BoostedTrainer.train(config, examples, labels(examples), recipe);
             provenance.put(trainer, trees.provenance());
             return trees.model();
         }
@@ -88,9 +88,8 @@ public final class ExtractedRows {
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
         List<Example> subset = withLabelRows(part);
         List<String> labels = labels(subset);
-        if (trainer instanceof TrainerSpec.Tribuo configured && BoostedTrainer.supports(configured.config())) {
-            return BoostedTrainer.train(configured.config(), subset, labels, recipe)
-                    .model();
+        if (trainer instanceof TrainerSpec.Tribuo(TrainerConfig config) && BoostedTrainer.supports(config)) {
+            return BoostedTrainer.train(config, subset, labels, recipe).model();
         }
         int[] chosen = subset.stream().mapToInt(numbers::get).toArray();
         MatrixExtractor.Extracted rows = MatrixExtractor.weigh(counts.part(chosen, labels), recipe);

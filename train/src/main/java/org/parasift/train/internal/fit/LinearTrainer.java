@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.parasift.train.fit.SolverModel;
 import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
@@ -29,9 +30,9 @@ public final class LinearTrainer {
 
     static Trained trained(TrainerSpec spec, FeatureMatrix rows, long seed) {
         MatrixDataset dataset = new MatrixDataset(rows);
-        if (spec instanceof TrainerSpec.Tribuo configured) {
-            Model<Label> model = configured.config().train(dataset);
-            return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
+        if (spec instanceof TrainerSpec.Tribuo(TrainerConfig config)) {
+            Model<Label> model = config.train(dataset);
+            return new Trained(TribuoExport.linear(model, dataset, config), Provenances.of(model));
         }
         return solved(new SolverTrainer(spec, seed), dataset);
     }

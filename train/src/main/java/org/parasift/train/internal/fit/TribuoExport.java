@@ -65,22 +65,22 @@ final class TribuoExport {
         int[] ids = rows.labels().stream()
                 .mapToInt(label -> model.getOutputIDInfo().getID(new Label(label)))
                 .toArray();
-        if (model instanceof SolverModel own) {
-            return weights(own, rows.columns());
-        }
-        if (model instanceof LinearSGDModel sgd) {
-            DenseMatrix weights = sgd.getWeightsCopy();
-            Link link = model.generatesProbabilities() ? Link.SOFTMAX : Link.ONE_VS_REST;
-            return new LinearFit(link, ids.length, rows.columns(), (column, label) -> weights.get(ids[label], column));
-        }
-        if (model instanceof LibLinearClassificationModel library) {
-            return LibLinearTrainer.weights(library.getInnerModels().get(0), ids, rows.columns());
-        }
-        if (model instanceof MultinomialNaiveBayesModel) {
-            String alpha = Objects.requireNonNull(Provenances.of(model).get("provenance.trainer.alpha"));
-            return naiveBayes(model, rows, Double.parseDouble(alpha));
-        }
-        throw notExportable(config, model.getClass().getSimpleName() + " is not linear");
+        return switch (model) {
+            case SolverModel own -> weights(own, rows.columns());
+            case LinearSGDModel sgd -> {
+                DenseMatrix weights = sgd.getWeightsCopy();
+                Link link = model.generatesProbabilities() ? Link.SOFTMAX : Link.ONE_VS_REST;
+                yield new LinearFit(
+                        link, ids.length, rows.columns(), (column, label) -> weights.get(ids[label], column));
+            }
+            case LibLinearClassificationModel library ->
+                LibLinearTrainer.weights(library.getInnerModels().getFirst(), ids, rows.columns());
+            case MultinomialNaiveBayesModel _ -> {
+                String alpha = Objects.requireNonNull(Provenances.of(model).get("provenance.trainer.alpha"));
+                yield naiveBayes(model, rows, Double.parseDouble(alpha));
+            }
+            default -> throw notExportable(config, model.getClass().getSimpleName() + " is not linear");
+        };
     }
 
     /** Returns a view of the weights of a model that was trained on a matrix with this many columns. */

@@ -62,7 +62,7 @@ public record BarChart(String axis, List<Bar> bars) {
         int longest = bars.stream().mapToInt(bar -> bar.label.length()).max().orElse(0);
         int digits = bars.stream().mapToInt(bar -> bar.text.length()).max().orElse(0);
         Plot.Axis scale = scale();
-        int firstTick = (int) (5 + CHAR * scale.labels().get(0).length() / 2);
+        int firstTick = (int) (5 + CHAR * scale.labels().getFirst().length() / 2);
         int left = Math.max(firstTick, wide ? (int) Math.min(width / 2.0, 24 + CHAR * longest) : 0);
         int height = Math.max(1, bars.size()) * row;
         for (int i = 0; i < bars.size(); i++) {
@@ -131,6 +131,6 @@ public record BarChart(String axis, List<Bar> bars) {
             ticks.add(i * step);
         }
         List<String> labels = ticks.stream().map(format::format).toList();
-        return new Plot.Axis(axis, ticks.get(0), ticks.getLast(), ticks, labels);
+        return new Plot.Axis(axis, ticks.getFirst(), ticks.getLast(), ticks, labels);
     }
 }

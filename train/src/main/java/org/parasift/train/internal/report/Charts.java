@@ -36,7 +36,7 @@ final class Charts {
         List<Chances.Point> points = chances.precisionRecall();
         List<double[]> curve = new ArrayList<>();
         if (!points.isEmpty()) {
-            curve.add(new double[] {0, points.get(0).precision()});
+            curve.add(new double[] {0, points.getFirst().precision()});
         }
         points.forEach(point -> curve.add(new double[] {point.recall(), point.precision()}));
         plot.line("curve", curve);

@@ -43,7 +43,7 @@ record DuplicateSection(ReportData report) {
     }
 
     private static String contradiction(List<Example> rows) {
-        return "“" + Html.cut(rows.get(0).text(), CHARS) + "” — " + String.join(" and ", labels(rows)) + ", "
+        return "“" + Html.cut(rows.getFirst().text(), CHARS) + "” — " + String.join(" and ", labels(rows)) + ", "
                 + NumberFormats.count(rows.size(), "row");
     }
 

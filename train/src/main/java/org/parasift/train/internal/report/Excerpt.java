@@ -85,7 +85,7 @@ final class Excerpt {
     private View paragraph(Paragraph line) {
         List<RemovedSpan> spans = removed.getOrDefault(line.index(), List.of());
         if (article.isRemoved(line.index())) {
-            return removal(spans.get(0));
+            return removal(spans.getFirst());
         }
         List<View> parts = new ArrayList<>();
         int from = line.start();

@@ -45,7 +45,7 @@ final class SimilarParagraphs {
         Set<String> own = words.get(paragraph);
         List<Integer> equal = between(byAllWords.getOrDefault(own, List.of()), from, to);
         if (!equal.isEmpty()) {
-            return equal.get(0);
+            return equal.getFirst();
         }
         int best = from;
         double greatest = 0;

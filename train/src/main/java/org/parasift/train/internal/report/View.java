@@ -35,7 +35,8 @@ final class View extends AbstractMap<String, Object> {
 
     /** Creates the values for {@code table.mustache}. The first cell of a row is its heading. */
     static View table(List<String> head, List<List<String>> rows) {
-        Stream<View> body = rows.stream().map(row -> of("name", row.get(0)).and("cells", row.subList(1, row.size())));
+        Stream<View> body =
+                rows.stream().map(row -> of("name", row.getFirst()).and("cells", row.subList(1, row.size())));
         return of("head", head).and("rows", body.toList());
     }
 

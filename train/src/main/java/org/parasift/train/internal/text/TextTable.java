@@ -8,7 +8,7 @@ public final class TextTable {
 
     /** Appends a table whose first column is left-aligned and whose others are right-aligned. */
     public static void append(StringBuilder text, List<List<String>> rows) {
-        int[] width = new int[rows.get(0).size()];
+        int[] width = new int[rows.getFirst().size()];
         for (List<String> row : rows) {
             for (int c = 0; c < width.length; c++) {
                 width[c] = Math.max(width[c], row.get(c).length());

@@ -63,19 +63,20 @@ public final class Provenances {
     }
 
     private static void flatten(String key, Provenance provenance, Map<String, String> into) {
-        if (provenance instanceof ConfiguredObjectProvenance object) {
-            into.put(key, object.getClassName());
-            object.getConfiguredParameters().forEach((name, value) -> flatten(key + "." + name, value, into));
-        } else if (provenance instanceof MapProvenance<?> map) {
-            map.getMap().forEach((name, value) -> flatten(key + "." + name, value, into));
-        } else if (provenance instanceof ListProvenance<?> list) {
-            for (int i = 0; i < list.getList().size(); i++) {
-                flatten(key + "." + i, list.getList().get(i), into);
+        switch (provenance) {
+            case ConfiguredObjectProvenance object -> {
+                into.put(key, object.getClassName());
+                object.getConfiguredParameters().forEach((name, value) -> flatten(key + "." + name, value, into));
             }
-        } else if (provenance instanceof FileProvenance file) {
-            into.put(key, file.getValue().getName());
-        } else if (provenance instanceof PrimitiveProvenance<?> primitive) {
-            into.put(key, String.valueOf(primitive.getValue()));
+            case MapProvenance<?> map -> map.getMap().forEach((name, value) -> flatten(key + "." + name, value, into));
+            case ListProvenance<?> list -> {
+                for (int i = 0; i < list.getList().size(); i++) {
+                    flatten(key + "." + i, list.getList().get(i), into);
+                }
+            }
+            case FileProvenance file -> into.put(key, file.getValue().getName());
+            case PrimitiveProvenance<?> primitive -> into.put(key, String.valueOf(primitive.getValue()));
+            case null, default -> {}
         }
     }
 }

@@ -75,15 +75,17 @@ public final class RowDataSource implements DataSource<Label> {
 
     /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */
     public static Optional<Recipe> recipeIn(Provenance provenance) {
-        if (provenance instanceof StringProvenance text && text.getValue().startsWith(DESCRIPTION)) {
-            return Optional.of(
-                    Recipe.parse(text.getValue().substring(text.getValue().indexOf('\n'))));
-        }
-        return provenance instanceof ObjectProvenance object
-                ? StreamSupport.stream(object.spliterator(), false)
+        return switch (provenance) {
+            case StringProvenance text
+            when text.getValue().startsWith(DESCRIPTION) ->
+                Optional.of(
+                        Recipe.parse(text.getValue().substring(text.getValue().indexOf('\n'))));
+            case ObjectProvenance object ->
+                StreamSupport.stream(object.spliterator(), false)
                         .flatMap(field -> recipeIn(field.getB()).stream())
-                        .findFirst()
-                : Optional.empty();
+                        .findFirst();
+            case null, default -> Optional.empty();
+        };
     }
 
     /** Returns one unlabelled example per paragraph, with each feature under its name and its alias. */
