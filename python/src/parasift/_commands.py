@@ -37,7 +37,7 @@ def run(arguments: Sequence[str], stdin: bytes | Path = b"", *, quote_stdout: bo
     """Runs the program on the given input, or on the contents of a file."""
     size = stdin.stat().st_size if isinstance(stdin, Path) else len(stdin)
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        command = _java.command(_java.portable(arguments, Path(folder)), input_bytes=size or None)
+        command = _java.command(_java.portable(arguments, Path(folder)), _java.FOR_PYTHON, input_bytes=size or None)
         return communicate(command, stdin, quote_stdout=quote_stdout)
 
 

@@ -19,6 +19,8 @@ _JVM_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 # The boot class loader opens a large jar 18 ms faster.
 _QUICK_START = ("-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Xbootclasspath/a:{_JAR}")
 _TUNED_BELOW = "-Dparasift.tunedBelow="
+# Makes messages name the arguments of this package instead of command-line options.
+FOR_PYTHON = ("-Dparasift.python=true",)
 
 
 def command(arguments: Sequence[str], properties: Sequence[str] = (), *, input_bytes: int | None = None) -> list[str]:

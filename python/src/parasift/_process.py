@@ -226,7 +226,8 @@ class _Jvm:
         self._startup_files = contextlib.ExitStack()
         with contextlib.ExitStack() as resources:
             resources.enter_context(self._startup_files)
-            command = _java.command(self._write_startup_files(arguments, files), input_bytes=input_bytes)
+            words = self._write_startup_files(arguments, files)
+            command = _java.command(words, _java.FOR_PYTHON, input_bytes=input_bytes)
             self.input_limit = _java.input_limit(command)
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))

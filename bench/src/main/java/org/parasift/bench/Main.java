@@ -3,8 +3,8 @@ package org.parasift.bench;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.parasift.bench.report.BenchException;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.data.CommandLineMessage;
 import picocli.CommandLine;
 
 /** Starts {@code parasift bench}. Exit codes: 0 success; 1 regression, invalid input or I/O error; 2 usage error. */
@@ -60,6 +60,6 @@ public final class Main {
         if (e instanceof java.nio.file.NoSuchFileException missing) {
             return missing.getFile() + ": no such file";
         }
-        return CommandLineMessage.of(e);
+        return IoMessages.problemOf(e).toString();
     }
 }

@@ -20,9 +20,10 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,7 +88,7 @@ public final class Parasift {
             console.counts().line().ifPresent(console::say);
         } catch (OutOfMemoryError e) {
             // The command's memory is collectable by now, so printing is safe.
-            console.complain("out of memory; increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g");
+            console.complain(Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP));
             code = ExitCode.BAD_INPUT;
         }
         return printed(console, help.toString().replace("\r\n", "\n"), code);
@@ -194,11 +195,11 @@ public final class Parasift {
             return usage(console, wrong);
         }
         if (e instanceof ModelFormatException || e instanceof NoModelException || e instanceof EncoderException) {
-            console.complain(message(e));
+            console.complain(problem(e));
             return ExitCode.UNUSABLE_MODEL;
         }
         if (e instanceof AdviceException refusal) {
-            console.complain(message(e));
+            console.complain(problem(e));
             console.say(refusal.advice());
             return ExitCode.BAD_INPUT;
         }
@@ -206,7 +207,7 @@ public final class Parasift {
                 || e instanceof InvalidInputException
                 || e instanceof TooFewRowsException
                 || e instanceof IOException) {
-            console.complain(message(e));
+            console.complain(problem(e));
             return ExitCode.BAD_INPUT;
         }
         if (e instanceof OutOfMemoryError full) {
@@ -219,11 +220,11 @@ public final class Parasift {
         return ExitCode.BAD_INPUT;
     }
 
-    /** Describes an error, starting with the file name. */
-    static String message(Throwable e) {
+    /** Describes an error, located in its file. */
+    static Problem problem(Throwable e) {
         if (e instanceof FileSystemException trouble && trouble.getFile() != null) {
-            return IoMessages.of(trouble.getFile(), trouble);
+            return IoMessages.problemIn(trouble.getFile(), trouble);
         }
-        return CommandLineMessage.of(e);
+        return IoMessages.problemOf(e);
     }
 }

@@ -127,20 +127,6 @@ public final class ArticleIO {
             Appendable out,
             Consumer<Document.Failed> onFailure)
             throws IOException {
-        try {
-            writeAll(documents, cleaner, format, out, onFailure);
-        } catch (InvalidInputException e) {
-            throw new InvalidInputException(e.file(), e.line(), JavaAdvice.of(e.problem()));
-        }
-    }
-
-    private static void writeAll(
-            Documents documents,
-            ArticleCleaner cleaner,
-            OutputFormat format,
-            Appendable out,
-            Consumer<Document.Failed> onFailure)
-            throws IOException {
         InputDocuments input = documents.input();
         Scope scope = input.isOneFile() ? Scope.ONE_FILE : Scope.SEVERAL_FILES;
         OutputTarget target = new OutputTarget(format, OutputTarget.Choice.OPTION, scope);

@@ -7,6 +7,7 @@ import java.util.List;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.problem.ReadOptionsWording;
 
 /**
  * Iterates over the records of a file, folder or stream that {@link ArticleIO} has opened. Folders are read recursively,
@@ -37,9 +38,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     /** Returns the next record with all that the writers need. */
     InputDocument nextWithSource() {
         InputDocument next = input.next();
-        return next instanceof InputDocument.Failed failed
-                ? new InputDocument.Failed(failed.id(), JavaAdvice.afterPlace(failed.reason()), failed.origin())
-                : next;
+        return next instanceof InputDocument.Failed failed ? failed.in(ReadOptionsWording.JAVA) : next;
     }
 
     InputDocuments input() {
@@ -52,7 +51,9 @@ public final class Documents implements Iterator<Document>, Closeable {
      * @return one message per kind of problem, which starts with its first files and lines
      */
     public List<String> notices() {
-        return input.notices().lines().stream().map(JavaAdvice::afterPlace).toList();
+        return input.notices().problems().stream()
+                .map(problem -> problem.in(ReadOptionsWording.JAVA))
+                .toList();
     }
 
     /** {@return the number of malformed byte sequences that were replaced with U+FFFD in all finished files} */

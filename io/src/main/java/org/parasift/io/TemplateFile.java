@@ -23,6 +23,8 @@ import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.stream.AtomicFile;
@@ -30,7 +32,6 @@ import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
-import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.io.internal.write.Csv;
 
 /**
@@ -118,8 +119,8 @@ public final class TemplateFile {
             TemplateKeys keys = new TemplateKeys();
             Notices doubts = new Notices();
             for (DataRecord record = table.next(); record != null; record = table.next()) {
-                if (!record.wrong().isEmpty() || record.row().isEmpty()) {
-                    String problem = record.wrong().isEmpty() ? "not a table row" : record.wrong();
+                if (record.problem().isPresent() || record.row().isEmpty()) {
+                    Problem problem = record.problem().orElse(Problem.of("not a table row"));
                     throw new MalformedDataException(record.line(), problem);
                 }
                 TemplateRow row = new TemplateRow(record.row().get(), record.line());
@@ -132,16 +133,14 @@ public final class TemplateFile {
             doubts.lines().forEach(warnings);
             return SiteTemplates.of(templates);
         } catch (MalformedDataException e) {
-            throw InputFiles.invalid(name, withoutOptionHint(e));
+            throw InputFiles.invalid(name, withoutSettings(e));
         }
     }
 
-    /** The table reader suggests options that apply to articles only. */
-    private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
-        String message = TextDecoder.withAdvice(String.valueOf(problem.getMessage()), SAVE_AS)
-                .replaceFirst("; see --[a-z-]+(?:, or [^)]+)?\\)$", ")")
-                .replaceFirst(" \\(see --[a-z-]+\\)", "");
-        return new MalformedDataException(problem.line(), message);
+    /** The table reader suggests settings that apply to articles only. */
+    private static MalformedDataException withoutSettings(MalformedDataException found) {
+        Problem problem = found.problem().isUndecodable() ? found.problem().withRemedy(SAVE_AS) : found.problem();
+        return new MalformedDataException(found.line(), problem.fixedTo(Wording.NO_SETTINGS));
     }
 
     /**

@@ -209,7 +209,7 @@ class ColumnNumbersTest {
         List<String> rows = new ArrayList<>();
         try (DataReader reader = DataReaders.open(in, options(label, text), Optional.empty())) {
             for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-                rows.add(record.wrong().isEmpty() ? record.text(Field.LABEL) + ":" + record.text(Field.TEXT) : "!");
+                rows.add(record.problem().isEmpty() ? record.text(Field.LABEL) + ":" + record.text(Field.TEXT) : "!");
             }
         }
         return rows;

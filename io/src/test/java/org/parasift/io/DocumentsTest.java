@@ -51,7 +51,7 @@ class DocumentsTest {
             id,body␊a,They met.␊                         => (see ReadOptions.withText)
             a,They met.␊b,They left.␊                    => ReadOptions.withText("2")
             id,text␊a,Café␊                              => ReadOptions.withEncoding(Charset.forName("windows-1252"))
-            id,text␊a,LARGE␊                             => (see ReadOptions.withLargestRecord)
+            id,text␊a,LARGE␊                             => (see ReadOptions.withLargestRecord;
             article,paragraph,text␊a,0,One.␊a,0,Two.␊    => see ReadOptions.withParagraph
             """)
     void messagesNameJavaMethods(String table, String advice) throws IOException {
@@ -61,21 +61,6 @@ class DocumentsTest {
             messages.addAll(documents.notices());
         }
         assertThat(String.join("\n", messages)).contains(advice).doesNotContain("--", "PARASIFT_");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-            see --from csv and --from text)         => see ReadOptions.withFormat(Format.CSV) and ReadOptions.withFormat(Format.TEXT))
-            (--text-field 'it's $1' reads it)       => (ReadOptions.withText("it's $1") reads it)
-            or replace them with --lenient)         => or replace them with ReadOptions.withLenient)
-            a --id-column too, or --text-column 2   => a ReadOptions.withId too, or ReadOptions.withText("2")
-            as in PARASIFT_JAVA_OPTS=-Xmx8g         => as in java -Xmx8g
-            a--lenient --from.csv: zstd --long=31   => a--lenient --from.csv: zstd --long=31
-            'a --lenient b' (see --text-column)     => 'a --lenient b' (see ReadOptions.withText)
-            'as PARASIFT_JAVA_OPTS=-Xmx1g' is bad   => 'as PARASIFT_JAVA_OPTS=-Xmx1g' is bad
-            """)
-    void onlyOptionsAreRewritten(String message, String expected) {
-        assertThat(JavaAdvice.of(message)).isEqualTo(expected);
     }
 
     @Test

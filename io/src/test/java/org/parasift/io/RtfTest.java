@@ -117,7 +117,7 @@ class RtfTest {
         assertThat(warnings)
                 .satisfiesExactly(
                         pdf -> assertThat(pdf).contains("pdftotext").doesNotContain("by name"),
-                        zip -> assertThat(zip).endsWith("extract it with unzip and pass the folder"));
+                        zip -> assertThat(zip).endsWith("extract it with unzip and pass the folder)"));
     }
 
     private void assertFails(String file, String cause) throws IOException {

@@ -113,7 +113,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             } else if (status.isDirectory()) {
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
-                notices.skip("an empty Word file", "", name);
+                notices.skip("an empty Word file", name);
             } else if (InputDocuments.mayHoldRecords(status.getPath().getName())
                     || FolderFiles.isRtf(name, () -> system.open(status.getPath()))) {
                 found.add(of(status, input));

@@ -23,6 +23,7 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.InputException;
@@ -177,7 +178,7 @@ final class ParquetCorpus {
             List<Row> rows = Slice.filesOf(slices)
                     .filter(damaged::containsKey)
                     .map(file -> new InputDocument.Failed(
-                            ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, "")))
+                            ParquetRows.idOf(folders.below(file)), Problem.of(damaged.getOrDefault(file, ""))))
                     .map(failure -> failed.row(failure, others))
                     .toList();
             reports.add(failed.report);

@@ -38,6 +38,7 @@ import org.parasift.io.internal.field.WrittenText;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.ParagraphSplitter;
@@ -214,14 +215,15 @@ final class ParquetRows implements Serializable {
         return value == null || type.equals(types.apply(column).dataType()) ? value : ParquetColumns.as(type, value);
     }
 
-    /** Describes a value that does not fit its column, or returns an empty string. The text and id have their own output columns. */
-    private String misfit(Row row) {
+    /** Describes a value that does not fit its column. The text and id have their own output columns. */
+    private Optional<Problem> misfit(Row row) {
         for (int i : others) {
             if (i != text && i != id && !row.isNullAt(i) && value(row, i) == null) {
-                return holds(i) + " (expected " + columns.apply(i).dataType().simpleString() + ", as in other files)";
+                return Optional.of(
+                        Problem.of(holds(i), columns.apply(i).dataType().simpleString() + ", as in other files"));
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     private String holds(int column) {
@@ -240,10 +242,10 @@ final class ParquetRows implements Serializable {
         String file = row.getString(names.length);
         String where = file + ":" + line;
         int column = isNested ? text : binding.text(cells(row));
-        Optional<String> response = binding.error(column, cells(row));
+        Optional<Problem> response = binding.error(column, cells(row));
         NestedText.Found found;
         if (response.isPresent()) {
-            found = new NestedText.Found(ownId(row), "", response.get());
+            found = new NestedText.Found(ownId(row), "", response);
         } else {
             found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
         }
@@ -256,9 +258,9 @@ final class ParquetRows implements Serializable {
                 .orElse(plain);
         String name = named.qualifiedIdOr(found.id().orElse(position));
         String value = found.text();
-        String wrong = error(row, found);
-        if (!wrong.isEmpty()) {
-            return new InputDocument.Failed(name, where + ": " + wrong, named);
+        Optional<Problem> problem = error(row, found);
+        if (problem.isPresent()) {
+            return new InputDocument.Failed(name, problem.get().at(where), named);
         }
         Origin origin = named.withRecord(members(row, column, nested.path()));
         String text = texts.of(value, line);
@@ -290,20 +292,20 @@ final class ParquetRows implements Serializable {
     private NestedText.Found inColumn(Row row, int column) {
         Optional<String> value = SparkValues.text(row.get(column));
         return value.isPresent() || row.isNullAt(column)
-                ? new NestedText.Found(ownId(row), value.orElse(""), "")
-                : new NestedText.Found(ownId(row), "", holds(column) + " (expected the text)");
+                ? new NestedText.Found(ownId(row), value.orElse(""), Optional.empty())
+                : new NestedText.Found(ownId(row), "", Optional.of(Problem.of(holds(column), "the text")));
     }
 
-    /** Returns why a row cannot be classified, or an empty string. */
-    private String error(Row row, NestedText.Found found) {
-        if (!found.error().isEmpty()) {
+    /** Returns why a row cannot be classified. */
+    private Optional<Problem> error(Row row, NestedText.Found found) {
+        if (found.error().isPresent()) {
             return found.error();
         }
         if (!filesHaveText && found.text().isBlank()) {
             String column = isNested ? "text column" : "column '" + names[text] + "'";
-            return "no " + column + " in this file (expected the text, as in other files)";
+            return Optional.of(Problem.of("no " + column + " in this file", "the text, as in other files"));
         }
         boolean tooLarge = found.text().length() > options.largestRecord();
-        return tooLarge ? RecordOptions.tooLarge(options.largestRecord()) : misfit(row);
+        return tooLarge ? Optional.of(RecordOptions.tooLarge(options.largestRecord())) : misfit(row);
     }
 }

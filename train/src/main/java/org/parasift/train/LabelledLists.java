@@ -22,7 +22,6 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.ArticleLabels;
-import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.wording.JavaWording;
 
 /**
@@ -63,17 +62,15 @@ final class LabelledLists {
         }
     }
 
-    /** Runs a step of training on lists, and removes the advice on columns from its failure. */
+    /** Runs a step of training on lists, and words its failure without the advice on columns. */
     static <T> T withoutColumnAdvice(Supplier<T> step) {
         try {
             return step.get();
         } catch (InputException e) {
-            String message = CommandLineMessage.of(e);
-            String shorter = JavaWording.withoutColumns(message);
-            if (!e.file().equals(NAME) || shorter.equals(message)) {
-                throw e;
+            if (e.file().equals(NAME) && e.getCause() instanceof MalformedDataException found) {
+                throw new InputException(NAME, e.line(), found.problem().withoutPlace(JavaWording.LISTS), found);
             }
-            throw new InputException(NAME, e.line(), shorter.substring(shorter.indexOf(": ") + 2), e.getCause());
+            throw e;
         }
     }
 

@@ -16,6 +16,7 @@ import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -37,6 +38,7 @@ import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.LabelSpelling;
 import org.parasift.train.internal.tuning.OldTreeModels;
+import org.parasift.train.internal.wording.JavaWording;
 import org.parasift.train.internal.wording.ReadLog;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
@@ -68,19 +70,18 @@ public final class Training {
     private final TrainingData data;
 
     /** What was skipped or changed in reading the data. */
-    private final List<String> notes;
+    private final List<Problem> notes;
 
     private final TrainingOptions.Builder options = TrainingOptions.builder();
     private LabelOptions labelOptions = LabelOptions.DEFAULT;
     private int recipes;
 
-    /** Lists have no columns, so messages omit the advice on them. */
-    private boolean fromLists;
+    private JavaWording wording = JavaWording.FILES;
 
     /** An encoder that has yet to be fitted to the texts. */
     private @Nullable SentenceEncoder encoder;
 
-    private Training(TrainingData data, List<String> notes) {
+    private Training(TrainingData data, List<Problem> notes) {
         this.data = data;
         this.notes = notes;
     }
@@ -89,8 +90,8 @@ public final class Training {
         this(
                 data,
                 Stream.concat(
-                                ReadLog.of(data.corpus().warnings()).lines().stream(),
-                                CorpusChecks.suggestionWarning(data.corpus()).stream())
+                                ReadLog.of(data.corpus().warnings()).problems().stream(),
+                                CorpusChecks.suggestionWarning(data.corpus()).map(Problem::of).stream())
                         .toList());
     }
 
@@ -198,7 +199,7 @@ public final class Training {
 
     private static Training ofLists(Supplier<Training> reading) {
         Training training = LabelledLists.withoutColumnAdvice(reading);
-        training.fromLists = true;
+        training.wording = JavaWording.LISTS;
         return training;
     }
 
@@ -371,7 +372,8 @@ public final class Training {
      *     and the thread stays interrupted
      */
     public TrainingResult run() {
-        return usingEncoder(() -> fromLists ? LabelledLists.withoutColumnAdvice(this::train) : train());
+        return usingEncoder(
+                () -> wording == JavaWording.LISTS ? LabelledLists.withoutColumnAdvice(this::train) : train());
     }
 
     /** Reports the failure of an encoder as loading a model does. */
@@ -401,6 +403,6 @@ public final class Training {
                     outcome.objection().get(),
                     "labels that improve the model; Training.anyway() accepts these");
         }
-        return new TrainingResult(outcome, notes, fromLists);
+        return new TrainingResult(outcome, notes, wording);
     }
 }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.HeldOutPredictions;
 import org.parasift.train.eval.MultiLabelScores;
@@ -32,14 +32,14 @@ import org.tribuo.classification.Label;
  */
 public final class TrainingResult {
     private final Outcome outcome;
+    private final JavaWording wording;
     private final List<String> warnings;
 
-    TrainingResult(Outcome outcome, List<String> notesOnData, boolean fromLists) {
+    TrainingResult(Outcome outcome, List<Problem> notesOnData, JavaWording wording) {
         this.outcome = outcome;
-        UnaryOperator<String> relevant = fromLists ? JavaWording::withoutColumns : UnaryOperator.identity();
-        this.warnings = Stream.concat(
-                        notesOnData.stream().map(relevant).map(JavaWording::afterPlace),
-                        outcome.warnings().stream().map(relevant).map(JavaWording::of))
+        this.wording = wording;
+        this.warnings = Stream.concat(notesOnData.stream(), outcome.warnings().stream())
+                .map(problem -> problem.in(wording))
                 .toList();
     }
 
@@ -100,7 +100,7 @@ public final class TrainingResult {
 
     /** {@return the method of training and why it was selected, as in {@code from scratch, because ...}} */
     public String reason() {
-        return JavaWording.of(outcome.reason());
+        return outcome.reason().text(wording);
     }
 
     /** {@return the rows that were skipped or changed in reading, followed by caveats about the model and its scores} */

@@ -229,7 +229,7 @@ class TopicCorrectionTest {
         assertThatThrownBy(() ->
                         Training.of(List.of(SANCTIONS), List.of("off-topic")).run())
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("call Training.startFrom to correct the topic filter");
+                .hasMessageContaining("use Training.startFrom to correct the topic filter");
     }
 
     @Test

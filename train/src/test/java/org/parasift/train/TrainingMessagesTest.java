@@ -37,7 +37,7 @@ class TrainingMessagesTest {
     @Test
     void onlyAFileGetsAdviceOnColumns(@TempDir Path folder) throws IOException {
         assertThat(String.join("\n", Training.of(TEXTS, LABELS).run().warnings()))
-                .contains("Check that each label is at the index of its text")
+                .contains("Check that each label belongs to its text")
                 .doesNotContainIgnoringCase("column");
 
         Path file = folder.resolve("texts.csv");

@@ -104,7 +104,7 @@ class TrainingTest {
                 .run();
 
         assertThat(result.reason()).endsWith("(see Training.dropLabels)");
-        assertThat(result.warnings()).anyMatch(warning -> warning.contains("at the index of its text"));
+        assertThat(result.warnings()).anyMatch(warning -> warning.contains("that each label belongs to its text"));
         assertThat(result.warnings().get(0)).contains("blank text");
         assertThat(result.toString()).doesNotContain(" --", "(--");
     }

@@ -39,8 +39,9 @@ final class DataManifest {
         List<Entry> entries = new ArrayList<>();
         try (TableReader reader = new TableReader(new ByteArrayInputStream(bytes), options)) {
             for (DataRecord row = reader.next(); row != null; row = reader.next()) {
-                if (!row.wrong().isEmpty()) {
-                    throw new InputException(FILE, row.line(), row.wrong(), "one value per column");
+                if (row.problem().isPresent()) {
+                    throw new InputException(
+                            FILE, row.line(), row.problem().get().toString(), "one value per column");
                 }
                 entries.add(new Entry(row.text(Field.KIND), row.text(Field.ID), row.text(Field.TEXT)));
             }

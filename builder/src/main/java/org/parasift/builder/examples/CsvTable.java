@@ -38,8 +38,9 @@ final class CsvTable {
                 }
             }
             for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-                if (!record.wrong().isEmpty()) {
-                    throw new MalformedDataException(record.line(), record.wrong());
+                if (record.problem().isPresent()) {
+                    throw new MalformedDataException(
+                            record.line(), record.problem().get());
                 }
                 rows.accept(record);
             }

@@ -20,8 +20,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Resources;
-import org.parasift.train.internal.data.CommandLineMessage;
 
 /**
  * Serves the labelling page and its API on the loopback address only.
@@ -166,7 +166,7 @@ public final class LabelServer implements AutoCloseable {
         } catch (JsonProcessingException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Reply.refused(400, "invalid request: " + e.getMessage());
         } catch (IOException e) {
-            return Reply.refused(500, CommandLineMessage.of(e));
+            return Reply.refused(500, IoMessages.problemOf(e).toString());
         }
     }
 

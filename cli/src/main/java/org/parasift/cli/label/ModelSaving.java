@@ -15,8 +15,8 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.cli.internal.folder.StagedFile;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.LabelAgreement;
@@ -140,7 +140,7 @@ public final class ModelSaving {
                     return json(changes).put("failure", failure);
                 }
             } catch (IOException | UncheckedIOException | MalformedDataException e) {
-                failure = CommandLineMessage.of(e);
+                failure = IoMessages.problemOf(e).toString();
             }
         }
         return json(CleaningChanges.between(original, adapted, input.sample()::forEach, page))

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -22,7 +23,6 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.adapt.LabellingOrder;
 import org.parasift.train.internal.adapt.LatestEffect;
 import org.parasift.train.internal.adapt.SiteAdapter;
-import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 
 /** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */
@@ -115,7 +115,7 @@ final class SiteTraining implements AutoCloseable {
             lesson = learn(labelled);
             failure = "";
         } catch (RuntimeException | OutOfMemoryError e) {
-            failure = CommandLineMessage.of(e);
+            failure = IoMessages.problemOf(e).toString();
         }
     }
 

@@ -12,6 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.CommandLineWording;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.internal.wording.ReadLog;
 
@@ -47,6 +50,11 @@ public final class Console {
     private final Terminal terminal;
     private final boolean colours;
     private final RecordCounts counts = new RecordCounts();
+
+    /** The Python package sets this property, except when it runs the command line for a user. */
+    private final Wording wording =
+            Boolean.getBoolean("parasift.python") ? new PythonWording() : CommandLineWording.OPTIONS;
+
     private String status = "";
     private @Nullable OutputFiles files;
     private List<String> inputs = List.of();
@@ -161,18 +169,28 @@ public final class Console {
         say("parasift: " + message.replace('\n', ' ').replace('\r', ' '));
     }
 
+    /** Prints a problem in the same way. */
+    public void complain(Problem problem) {
+        complain(problem.in(wording));
+    }
+
+    /** Returns the names of the settings for whoever reads the messages. */
+    public Wording wording() {
+        return wording;
+    }
+
     /** Reports what a reader skipped or guessed, and how many malformed sequences it replaced. */
     public void tell(Notices notices, long replaced) {
-        tell(notices.lines(), notices.skipped(), replaced);
+        tell(notices.problems(), notices.skipped(), replaced);
     }
 
     /** Reports what the reader of labelled data noticed. */
     public void tell(ReadLog log, long replaced) {
-        tell(log.lines(), log.skipped(), replaced);
+        tell(log.problems(), log.skipped(), replaced);
     }
 
-    private void tell(List<String> lines, Map<String, Long> skipped, long replaced) {
-        lines.forEach(this::complain);
+    private void tell(List<Problem> problems, Map<String, Long> skipped, long replaced) {
+        problems.forEach(this::complain);
         skipped.forEach(counts::skip);
         if (replaced > 0) {
             complain(NumberFormats.count(replaced, "malformed sequence") + " replaced by U+FFFD");

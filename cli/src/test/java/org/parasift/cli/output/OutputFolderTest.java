@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.problem.Problem;
 
 class OutputFolderTest {
     @TempDir
@@ -33,8 +34,8 @@ class OutputFolderTest {
     void longIdsThatBeginAlikeHaveNamesOfTheirOwn() throws IOException {
         String address = "https://news.example/" + "world/".repeat(30);
         try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
-            assertThat(out.name(new InputDocument.Failed(address + "1", "")))
-                    .isNotEqualTo(out.name(new InputDocument.Failed(address + "2", "")))
+            assertThat(out.name(new InputDocument.Failed(address + "1", Problem.of("failed"))))
+                    .isNotEqualTo(out.name(new InputDocument.Failed(address + "2", Problem.of("failed"))))
                     .hasSizeLessThan(100);
         }
     }
@@ -43,8 +44,9 @@ class OutputFolderTest {
     @ValueSource(strings = {"दिन", "ข่าว", "می\u200Cرود", "cafe\u0301", "𠮷田"})
     void marksAndRareLettersStayInAName(String id) throws IOException {
         try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
-            assertThat(out.name(new InputDocument.Failed(id + "/1", ""))).isEqualTo(id + "_1.txt");
-            String shortened = out.name(new InputDocument.Failed("x" + id.repeat(100), ""));
+            assertThat(out.name(new InputDocument.Failed(id + "/1", Problem.of("failed"))))
+                    .isEqualTo(id + "_1.txt");
+            String shortened = out.name(new InputDocument.Failed("x" + id.repeat(100), Problem.of("failed")));
             assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(shortened)).isTrue();
             assertThat(shortened.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(240);
         }

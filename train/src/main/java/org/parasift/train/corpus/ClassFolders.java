@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
@@ -25,6 +27,7 @@ import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.internal.text.Hashes;
+import org.parasift.train.internal.wording.JavaWording;
 
 /** Reads a folder with one subfolder per label and one text per file, the layout of scikit-learn's {@code load_files}. */
 final class ClassFolders {
@@ -62,7 +65,7 @@ final class ClassFolders {
         for (Path entry : list(folder, 1, notices)) {
             String label = entry.getFileName().toString();
             if (!Files.isDirectory(entry)) {
-                notices.skip("a file outside the class folders", "", entry.toString());
+                notices.skip("a file outside the class folders", entry.toString());
             } else if (SPLIT.matcher(label).matches() && matches(entry)) {
                 throw new InputException(
                         folder.toString(),
@@ -94,7 +97,7 @@ final class ClassFolders {
             String name = COMPRESSED.matcher(file.getFileName().toString()).replaceFirst("");
             if (!Files.isRegularFile(file)
                     || (EXTENSION.matcher(name).matches() && !TEXT.matcher(name).matches())) {
-                notices.skip("not a text file", "", file.toString());
+                notices.skip("not a text file", file.toString());
                 continue;
             }
             try {
@@ -103,9 +106,11 @@ final class ClassFolders {
                 if (!options.lenient() || options.strict()) {
                     throw InputException.in(file.toString(), e);
                 }
-                notices.skip("a record that cannot be read", ": " + e.getMessage(), file.toString());
+                notices.skipUnreadable(e.problem(), file.toString());
             } catch (IOException e) {
-                throw e instanceof FileSystemException ? e : new IOException(IoMessages.of(file.toString(), e), e);
+                throw e instanceof FileSystemException
+                        ? e
+                        : new ProblemException(IoMessages.problemIn(file.toString(), e), JavaWording.FILES, e);
             }
         }
         if (rows.size() == before) {
@@ -128,7 +133,7 @@ final class ClassFolders {
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {
-            notices.skip("a blank text", " (--strict refuses such files)", file.toString());
+            notices.skip("a blank text", Setting.STRICT.plus(" refuses such files"), file.toString());
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
             Example.Metadata origin =
@@ -151,7 +156,7 @@ final class ClassFolders {
                 if (isHidden(relative)
                         || FolderFiles.isRemovalLog(name)
                         || (IGNORED_FILE.matcher(name).matches() && !Files.isDirectory(entry))) {
-                    notices.skip("a hidden, system or documentation file", "", entry.toString());
+                    notices.skip("a hidden, system or documentation file", entry.toString());
                 } else {
                     entries.add(entry);
                 }

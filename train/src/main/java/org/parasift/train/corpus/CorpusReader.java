@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -29,7 +30,6 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.internal.text.Hashes;
-import org.parasift.train.internal.wording.CommandLineWording;
 import org.parasift.train.internal.wording.JavaWording;
 
 /**
@@ -190,10 +190,7 @@ public final class CorpusReader {
             notices.addAll(rows.notices);
             return rows;
         } catch (IOException e) {
-            String message = IoMessages.of(name, e);
-            IOException reworded = new IOException(JavaWording.afterPlace(message), e);
-            CommandLineWording.attach(reworded, message);
-            throw reworded;
+            throw new ProblemException(IoMessages.problemIn(name, e), JavaWording.FILES, e);
         }
     }
 

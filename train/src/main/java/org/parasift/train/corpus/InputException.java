@@ -2,7 +2,6 @@ package org.parasift.train.corpus;
 
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.train.internal.wording.CommandLineWording;
 import org.parasift.train.internal.wording.JavaWording;
 
 /**
@@ -63,19 +62,14 @@ public final class InputException extends RuntimeException {
      * @param cause the failure behind this one, or null
      */
     public InputException(String file, long line, String problem, @Nullable Throwable cause) {
-        super(place(file, line) + JavaWording.of(problem), cause);
+        super(file + (line > 0 ? ":" + line : "") + ": " + problem, cause);
         this.file = file;
         this.line = line;
-        CommandLineWording.attach(this, place(file, line) + problem);
     }
 
-    private static String place(String file, long line) {
-        return file + (line > 0 ? ":" + line : "") + ": ";
-    }
-
-    /** Adds the file name to a reader's exception. */
+    /** Words a problem that a reader has found in a file for a Java program. */
     static InputException in(String file, MalformedDataException found) {
-        return new InputException(file, found.line(), String.valueOf(found.getMessage()), found);
+        return new InputException(file, found.line(), found.problem().in(JavaWording.FILES), found.in(file));
     }
 
     /** {@return the file, as the user named it} */

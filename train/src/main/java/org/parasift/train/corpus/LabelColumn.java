@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -61,13 +64,13 @@ final class LabelColumn {
                         record,
                         options.strict() ? what + ", " + quote(cell) : what,
                         expected,
-                        "--multi-label reads texts without labels");
+                        Setting.MULTI_LABEL.plus(" reads texts without labels"));
             } else {
                 skipped.leaveOut(
                         record,
                         "no label",
                         expected,
-                        missing ? "--na-is-label treats values such as NA as labels" : "");
+                        missing ? Setting.NA_IS_LABEL.plus(" treats values such as NA as labels") : Phrase.none());
             }
         }
         return missing ? "" : label;
@@ -81,10 +84,12 @@ final class LabelColumn {
     private String labelOf(LabelScores scores, String cell, long line) {
         List<String> labels = isMultiLabel ? scores.positive() : scores.exclusive();
         if (!isMultiLabel && labels.size() > 1) {
+            String found = "a dictionary of scores with several labels for one text, " + quote(cell);
             throw new MalformedDataException(
                     line,
-                    "a dictionary of scores with several labels for one text, " + quote(cell),
-                    "one label; to allow several, train with --multi-label");
+                    Problem.of(found, "one label")
+                            .withRemedy(
+                                    Phrase.of("to allow several, train with ").plus(Setting.MULTI_LABEL)));
         }
         if (scores.isFractional()) {
             String reading = isMultiLabel

@@ -24,6 +24,9 @@ import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.Ambiguity;
 import org.parasift.io.internal.record.ArticleNames;
 import org.parasift.io.internal.record.ArticleRows;
@@ -31,7 +34,6 @@ import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.SourceRecord;
 import org.parasift.io.internal.record.TableRow;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.PredictedRows;
@@ -140,10 +142,12 @@ final class LabelledRows {
             all.replaced = reader.replaced();
             all.notices.addAll(reader.notices());
             if (all.rows.isEmpty()) {
-                throw all.notices.lines().isEmpty()
+                throw all.notices.problems().isEmpty()
                         ? new MalformedDataException(0, "a header without rows", "at least one")
                         : new MalformedDataException(
-                                0, "no row with text and label", "at least one; see --text-column and --label-column");
+                                0,
+                                Problem.of("no row with text and label", "at least one")
+                                        .see(Setting.TEXT_COLUMN, Setting.LABEL_COLUMN));
             }
             all.features.check();
             return all;
@@ -174,11 +178,12 @@ final class LabelledRows {
         List<Runnable> waiting = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             inArticles = reader.inArticles();
-            if (IoMessages.leavesRestUnread(record.wrong())) {
-                throw new MalformedDataException(record.line(), record.wrong());
+            Problem problem = record.problem().orElse(null);
+            if (problem != null && problem.leavesRestUnread()) {
+                throw new MalformedDataException(record.line(), problem);
             }
-            if (!record.wrong().isEmpty() && !inArticles) {
-                skipped.fail(new MalformedDataException(record.line(), record.wrong()));
+            if (problem != null && !inArticles) {
+                skipped.fail(new MalformedDataException(record.line(), problem));
                 continue;
             }
             String cell = record.text(Field.LABEL).strip();
@@ -188,7 +193,7 @@ final class LabelledRows {
                     && record.text(Field.PARAGRAPH).isBlank()
                     && record.text(Field.LABEL).isBlank();
             if (nowhere) {
-                skipped.leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
+                skipped.leaveOut(record, "no label", "a label in column " + quote(columns.label()), Phrase.none());
             } else if (inArticles) {
                 articles.add(record);
                 if (record.row().filter(LabelledRows::isAccepted).isPresent()) {
@@ -248,11 +253,13 @@ final class LabelledRows {
         if (isUnclear && !hasPredictions) {
             throw shared.refusal();
         }
-        String column = quote(shared.column());
+
         String folds = group(shared.field() == Field.ID ? ids : articleNames);
+        Problem separate = Problem.of(
+                "rows that share a value in " + quote(shared.column()) + " are read as separate texts, " + folds);
         notices.add(
-                "rows that share a value in " + column + " are read as separate texts, " + folds + " (--article-column "
-                        + column + " joins them)",
+                separate.withRemedy(
+                        Setting.ARTICLE_COLUMN.naming(shared.column()).plus(" joins them")),
                 file);
     }
 
@@ -377,7 +384,7 @@ final class LabelledRows {
         Sure sure = sure(record);
         boolean elsewhere = kind == Kind.LABELS_ONLY && record.value(Field.TEXT).isEmpty();
         if (text.isEmpty() && !elsewhere) {
-            return skipped.leaveOut(record, "a blank text", "text in column " + quote(columns.text()), "");
+            return skipped.leaveOut(record, "a blank text", "text in column " + quote(columns.text()), Phrase.none());
         }
         String label = labelColumn.label(record, sure != Sure.NO);
         if (label.isEmpty() && sure != Sure.NO) {
@@ -410,8 +417,8 @@ final class LabelledRows {
             default ->
                 throw new MalformedDataException(
                         record.line(),
-                        columns.sure() + " " + quote(sure),
-                        "yes, mixed, no or nothing; see --sure-column");
+                        Problem.of(columns.sure() + " " + quote(sure), "yes, mixed, no or nothing")
+                                .see(Setting.SURE_COLUMN));
         };
     }
 }

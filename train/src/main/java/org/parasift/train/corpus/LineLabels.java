@@ -61,7 +61,7 @@ record LineLabels(DataRecord record, Example.Metadata metadata, List<String> lab
             Map<Field, String> values = new EnumMap<>(record.values());
             values.put(Field.TEXT, lines.get(i));
             values.put(Field.LABEL, labels.get(i));
-            paragraphs.add(new DataRecord(record.line(), record.number(), values, ""));
+            paragraphs.add(new DataRecord(record.line(), record.number(), values, Optional.empty()));
         }
         return paragraphs;
     }

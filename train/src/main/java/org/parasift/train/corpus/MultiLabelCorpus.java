@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.train.internal.text.SeveralLabels;
@@ -191,13 +194,12 @@ public final class MultiLabelCorpus {
                 continue;
             }
             if (!separatorOccurs) {
-                throw new InputException(
-                        texts.file(),
-                        row.line(),
-                        "labels with another separator, " + quote(row.label()),
-                        "a list or the separator that --label-separator names");
+                Problem problem = Problem.of(
+                        "labels with another separator, " + quote(row.label()), "a list or the label separator");
+                throw InputException.in(
+                        texts.file(), new MalformedDataException(row.line(), problem.see(Setting.LABEL_SEPARATOR)));
             }
-            notices.add("a label looks like several; see --label-separator", place(row));
+            notices.add(Problem.of("a label looks like several").see(Setting.LABEL_SEPARATOR), place(row));
         }
     }
 

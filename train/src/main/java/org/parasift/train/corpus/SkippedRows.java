@@ -1,5 +1,8 @@
 package org.parasift.train.corpus;
 
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -11,16 +14,17 @@ record SkippedRows(String file, CorpusOptions options, Notices notices) {
         if (!options.lenient() || options.strict()) {
             throw wrong;
         }
-        notices.skip("a record that cannot be read", ": " + wrong.getMessage(), file + ":" + wrong.line());
+        notices.skipUnreadable(wrong.problem(), file + ":" + wrong.line());
     }
 
     /** Handles a record without a text or label, which only strict reading refuses. Returns false. */
-    boolean leaveOut(DataRecord record, String what, String expected, String hint) {
+    boolean leaveOut(DataRecord record, String what, String expected, Phrase hint) {
         if (options.strict()) {
-            throw new MalformedDataException(record.line(), what, expected + (hint.isEmpty() ? "" : "; " + hint));
+            throw new MalformedDataException(
+                    record.line(), Problem.of(what, expected).withRemedy(hint));
         }
-        String more = (hint.isEmpty() ? "" : hint + ", ") + "--strict refuses such rows";
-        notices.skip(what, " (" + more + ")", file + ":" + record.line());
+        Phrase remedy = Phrase.clauses(", ", hint, Setting.STRICT.plus(" refuses such rows"));
+        notices.skip(what, remedy, file + ":" + record.line());
         return false;
     }
 }

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -93,7 +95,9 @@ public record Evaluation(
         Corpus corpus = data.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
             throw CorpusChecks.invalid(
-                    corpus, "no rows to score", "labelled rows that are not marked unsure; see --label-column");
+                    corpus,
+                    Problem.of("no rows to score", "labelled rows that are not marked unsure")
+                            .see(Setting.LABEL_COLUMN));
         }
         CorpusChecks.requireLabels(corpus, labels, "the model", "");
         List<String> leaked = TrainedOn.leaked(classifier, corpus);

@@ -84,7 +84,8 @@ class CorpusFormsTest {
                 {"category":["b"]}
                 {"text":"two","category":["b"]}
                 """);
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .anyMatch(line -> line.endsWith(": the label is read from 'category' (see" + " --label-column)"));
         assertThat(CorpusReaderTest.texts(corpus.examples())).containsExactly("one", "two");
         assertThat(corpus.labels()).containsExactly("a", "b");

@@ -124,8 +124,8 @@ public class CorpusReaderTest {
                 Arguments.of(
                         "unknown columns",
                         "sort,words\na,b\n",
-                        ":1: no column 'text' (expected it among the columns sort, words; see CsvColumns.withText); for a table"
-                                + " without a header, give column numbers: CsvColumns.USUAL.withText(\"2\").withLabel(\"1\")"),
+                        ":1: no column 'text' (expected it among the columns sort, words; see CsvColumns.withText; for a table"
+                                + " without a header, give column numbers: CsvColumns.withText(\"2\") and CsvColumns.withLabel(\"1\"))"),
                 Arguments.of(
                         "column twice",
                         "label,text,text\na,b,c\n",
@@ -307,8 +307,8 @@ public class CorpusReaderTest {
         Files.write(file, "label,text\na,caf\u0081\nb,ok\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> CorpusReader.readCsv(file, CsvColumns.USUAL))
                 .isInstanceOf(InputException.class)
-                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + JavaWording.of(TextDecoder.ADVICE)
-                        + ")");
+                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; "
+                        + TextDecoder.NAME_CHARSET.text(JavaWording.FILES) + ")");
         Corpus corpus =
                 CorpusReader.read(file, CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(corpus.replaced()).isEqualTo(1);
@@ -320,7 +320,8 @@ public class CorpusReaderTest {
         Path file = write("label,text\na,one\n,two\nb, \nb,three\n");
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
         assertThat(texts(corpus.examples())).containsExactly("one", "three");
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .containsExactly(
                         file + ":3: no label, skipped (--strict refuses such rows)",
                         file + ":4: a blank text, skipped (--strict refuses such rows)");

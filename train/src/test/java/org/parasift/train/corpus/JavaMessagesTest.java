@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.train.internal.data.CommandLineMessage;
+import org.parasift.io.internal.stream.IoMessages;
 
 /** The readers advise a program of Java's methods, and the advice works. */
 class JavaMessagesTest {
@@ -24,7 +24,7 @@ class JavaMessagesTest {
         Path file = write("text,label,sure\nA late goal,sport,perhaps\n");
         InputException failure = catchThrowableOfType(InputException.class, () -> CorpusReader.read(file, DEFAULTS));
         assertThat(failure).hasMessageEndingWith("see CsvColumns.withSure)");
-        assertThat(CommandLineMessage.of(failure)).endsWith("see --sure-column)");
+        assertThat(IoMessages.problemOf(failure).toString()).endsWith("see --sure-column)");
         assertThat(CorpusReader.readCsv(file, CsvColumns.USUAL.withSure("")).counted())
                 .hasSize(1);
     }

@@ -56,7 +56,9 @@ class LabelScoresTest {
     void theLabelWithAPositiveScoreApplies(String cell, String label) throws IOException {
         Corpus corpus = CorpusReader.read(csv(cell), "t.csv", USUAL);
         assertThat(corpus.labels()).containsExactly(label);
-        assertThat(ReadLog.of(corpus.warnings()).lines()).isEmpty();
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
+                .isEmpty();
         assertThat(labelSets(multi(csv(cell)))).containsExactly(List.of(label));
     }
 
@@ -118,12 +120,14 @@ class LabelScoresTest {
         String[] cells = {"{'a': 0.2, 'b': 0.7}", "{'a': 0.4, 'b': 0.3, 'c': 0.3}"};
         Corpus corpus = CorpusReader.read(csv(cells), "t.csv", USUAL);
         assertThat(corpus.counted()).map(Example::label).containsExactly("b", "a");
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .startsWith(
                         "t.csv:2, t.csv:3: a dictionary of fractional scores, read as the label with the highest one");
         MultiLabelCorpus several = multi(csv(cells));
         assertThat(labelSets(several)).containsExactly(List.of("b"), List.of());
-        assertThat(ReadLog.of(several.texts().warnings()).lines())
+        assertThat(ReadLog.of(several.texts().warnings()).problems())
+                .map(String::valueOf)
                 .contains("t.csv:2, t.csv:3: a dictionary of fractional scores, read as the labels with at least 0.5");
     }
 
@@ -141,7 +145,8 @@ class LabelScoresTest {
         String[] cells = {"a", "{'a': 0, 'b': 0}"};
         Corpus corpus = CorpusReader.read(csv(cells), "t.csv", USUAL);
         assertThat(corpus.counted()).hasSize(1);
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .singleElement()
                 .asString()
                 .startsWith("t.csv:3: a dictionary of scores in which no label applies, skipped (--multi-label");

@@ -26,7 +26,8 @@ class LabelSpellingTest {
         assertThat(corpus.examples())
                 .extracting(Example::label)
                 .containsExactly("on-topic", "on-topic", "spam", "B-", "B", "B", "B");
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .hasSize(4)
                 .anyMatch(line -> line.endsWith("label 'SPAM', read as 'spam'"));
         assertThat(corpus.spelledLike(List.of("On-Topic", "SPAM")).labels())
@@ -58,7 +59,8 @@ class LabelSpellingTest {
     void whatStatisticsProgramsWriteForNothingIsNoLabel() throws IOException {
         Corpus corpus = corpus(folder, "label,text\na,one\nNA,two\nb,three\nNaN,four\n");
         assertThat(corpus.labels()).containsExactly("a", "b");
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .hasSize(1)
                 .allMatch(line -> line.contains(":3, ") && line.contains("--na-is-label"));
     }
@@ -97,7 +99,8 @@ class LabelSpellingTest {
         }
         Corpus corpus = corpus(folder, csv.toString());
         assertThat(corpus.labels()).containsExactlyInAnyOrder(frequent, rare);
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .hasSize(reported ? 1 : 0)
                 .allSatisfy(line -> assertThat(line).contains(":22", "'" + rare + "' resembles '" + frequent + "'"));
     }

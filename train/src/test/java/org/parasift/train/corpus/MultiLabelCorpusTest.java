@@ -94,7 +94,8 @@ class MultiLabelCorpusTest {
     void aBlankCellHasNoLabelAndIsReported() throws IOException {
         MultiLabelCorpus corpus = read("t.csv", "text,label\none,a;b\ntwo,\nthree,NaN\n", ";");
         assertThat(labelSets(corpus)).containsExactly(List.of("a", "b"), List.of());
-        assertThat(ReadLog.of(corpus.texts().warnings()).lines())
+        assertThat(ReadLog.of(corpus.texts().warnings()).problems())
+                .map(String::valueOf)
                 .anyMatch(line -> line.startsWith("t.csv:3: no label"))
                 .anyMatch(line -> line.startsWith("t.csv:4: ") && line.contains("--na-is-label"));
     }
@@ -111,7 +112,9 @@ class MultiLabelCorpusTest {
                 read("t.csv", "text,label\none,money-fx;Trade\ntwo,trade\nthree,Money FX;trade;money-fx\n", ";");
         assertThat(corpus.labels()).containsExactly("money-fx", "trade");
         assertThat(corpus.labels(2)).containsExactly("money-fx", "trade");
-        assertThat(ReadLog.of(corpus.texts().warnings()).lines()).contains("t.csv:2: label 'Trade', read as 'trade'");
+        assertThat(ReadLog.of(corpus.texts().warnings()).problems())
+                .map(String::valueOf)
+                .contains("t.csv:2: label 'Trade', read as 'trade'");
     }
 
     @Test
@@ -119,7 +122,7 @@ class MultiLabelCorpusTest {
         String table = "text,label\none,a\ntwo,a|b\nthree,b\n";
         assertThatThrownBy(() -> read("t.csv", table, ";"))
                 .isInstanceOf(InputException.class)
-                .hasMessageContainingAll("t.csv:3", "'a|b'", "given to MultiLabelCorpus.read");
+                .hasMessageContainingAll("t.csv:3", "'a|b'", "the separator of MultiLabelCorpus.read");
         assertThat(read("t.csv", table, "|").labels()).containsExactly("a", "b");
     }
 

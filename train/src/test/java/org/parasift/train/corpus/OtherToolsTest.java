@@ -88,7 +88,8 @@ class OtherToolsTest {
         assertThat(rows(corpus))
                 .containsExactly("world: Majority", "sport: Truth", "sport: Cancelled", "world: Legacy");
         assertThat(ReadLog.of(corpus.warnings()).skipped()).containsEntry("no label", 2L);
-        assertThat(ReadLog.of(corpus.warnings()).lines())
+        assertThat(ReadLog.of(corpus.warnings()).problems())
+                .map(String::valueOf)
                 .contains("data:4: annotations disagree; a tie counts as no label");
     }
 

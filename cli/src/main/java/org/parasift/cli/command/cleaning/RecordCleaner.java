@@ -13,6 +13,7 @@ import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.predictions.DetailedRecords;
 import org.parasift.io.internal.predictions.PredictionRecords;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JsonRecords;
@@ -60,7 +61,7 @@ record RecordCleaner(
                     result, request.details() ? detailed.predictions(text, result) : PREDICTIONS.of(text, result));
         }
         if (!cannotClean.isEmpty()) {
-            return failed(records, new InputDocument.Failed(text.id(), cannotClean));
+            return failed(records, new InputDocument.Failed(text.id(), Problem.of(cannotClean)));
         }
         if (request.details()) {
             return CleanedRecord.formatted(result, detailed.cleaned(text, result));

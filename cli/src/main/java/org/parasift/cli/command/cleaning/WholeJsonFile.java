@@ -10,6 +10,7 @@ import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Remainder;
 import org.parasift.io.internal.log.RemovedRecord;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.JsonExcerpt;
 import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.write.CleanedRecords;
@@ -98,7 +99,10 @@ final class WholeJsonFile {
     private CleanedRecord cleanAgain(InputDocument document) {
         return document instanceof InputDocument.Text article
                 ? DocumentRun.repeat(article, again -> clean(again, name))
-                        .orElseGet(() -> clean(article.failed(article.id() + ": could not be cleaned"), name))
+                        .orElseGet(() -> clean(
+                                article.failed(
+                                        Problem.of("could not be cleaned").at(article.id())),
+                                name))
                 : clean(document, name);
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.classify.Model;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.Corpus;
@@ -36,7 +37,8 @@ final class UnknownLabels {
             boolean unknown = row.isCounted() && !known.contains(row.label());
             if (unknown) {
                 String place = RowPlace.of(corpus, row) + " " + MalformedDataException.quote(row.label());
-                notices.skip("a label that the model does not know", "; the scores leave out these errors", place);
+                notices.skip(
+                        "a label that the model does not know", Phrase.of("the scores leave out these errors"), place);
                 console.counts().add(-1); // the row was counted as read
             }
             rows.add(unknown ? row.withLabel("", row.kind(), Sure.NO) : row);

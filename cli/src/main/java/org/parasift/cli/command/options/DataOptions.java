@@ -145,7 +145,7 @@ public final class DataOptions extends ReadingOptions {
         try {
             return CorpusChecks.trainableOrCorrecting(corpus);
         } catch (InputException e) {
-            ReadLog.of(corpus.warnings()).lines().forEach(console::complain); // skipped rows may be the cause
+            ReadLog.of(corpus.warnings()).problems().forEach(console::complain); // skipped rows may be the cause
             throw e;
         }
     }

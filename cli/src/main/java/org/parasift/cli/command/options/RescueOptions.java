@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
@@ -84,8 +85,8 @@ public final class RescueOptions {
                     .lines()
                     .toList();
         } catch (MalformedDataException e) {
-            String problem = TextDecoder.withAdvice(String.valueOf(e.getMessage()), "save the file as UTF-8");
-            throw new InputException(file.toString(), e.line(), problem, e);
+            Problem problem = e.problem().withRemedy("save the file as UTF-8");
+            throw new InputException(file.toString(), e.line(), problem.toString(), e);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
         }

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.result.Outcome;
@@ -17,10 +18,10 @@ final class DataLines {
     private DataLines() {}
 
     /** Starts a screen with the lines {@code data} and {@code method}. */
-    static Screen start(Outcome outcome) {
+    static Screen start(Outcome outcome, Wording wording) {
         return new Screen()
                 .add("data", name(outcome.corpus()) + ": " + contents(outcome))
-                .add("method", outcome.reason());
+                .add("method", outcome.reason().text(wording));
     }
 
     private static String name(Corpus corpus) {

@@ -7,6 +7,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.text.TextTable;
@@ -20,7 +21,7 @@ final class OwnTopicText {
     private OwnTopicText() {}
 
     /** Returns the summary; {@code recallGiven} says whether the user chose the recall. */
-    static String of(String source, OwnTopicModel result, boolean recallGiven) {
+    static String of(String source, OwnTopicModel result, boolean recallGiven, Wording wording) {
         TopicModel filter = ModelImpl.of(result.model()).topicModel().orElseThrow();
         OperatingPoint selected = result.selected();
         StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
@@ -39,7 +40,7 @@ final class OwnTopicText {
                     + (recallGiven ? "" : ", which " + result.support() + " distinct examples support") + "\n"
                     + "          " + advice(result) + "\n");
         }
-        result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
+        result.warnings().forEach(warning -> text.append("warning   " + warning.in(wording) + "\n"));
         return text.toString();
     }
 

@@ -20,6 +20,7 @@ import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.eval.Predictions;
@@ -39,12 +40,12 @@ import org.parasift.train.internal.tuning.TopicSetting;
  *
  * @param examples the held-out paragraphs to show, if any
  */
-record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
+record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording wording) {
     /** The report lists further rows that were left out. */
     private static final int QUOTED_ROWS = 2;
 
     Screen of(Outcome outcome) {
-        Screen screen = DataLines.start(outcome);
+        Screen screen = DataLines.start(outcome, wording);
         switch (outcome) {
             case Outcome.FromScratch run -> fromScratch(screen, run);
             case Outcome.FineTuning run -> fineTuning(screen, run);
@@ -52,17 +53,18 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples) {
             case Outcome.MultiLabel run -> multiLabel(screen, run);
             case Outcome.Tribuo run -> tribuo(screen, run);
         }
-        return screen.warnings(outcome.warnings());
+        return screen.warnings(
+                outcome.warnings().stream().map(warning -> warning.in(wording)).toList());
     }
 
     /** Describes a fine-tuning run whose model is not saved. No file has its scores, so it lists those of all candidates. */
-    static Screen unsaved(Outcome.FineTuning run) {
+    static Screen unsaved(Outcome.FineTuning run, Wording wording) {
         CandidateTable table = new CandidateTable(
                 run.selection(),
                 run.removals(),
                 run.corpus().standalone(),
                 CleaningLabels.of(run.base().model()));
-        return DataLines.start(run)
+        return DataLines.start(run, wording)
                 .add("held out", DataLines.heldOut(run.split()))
                 .verbatim("\n" + table.text() + "\n")
                 .add("wrote", "nothing");

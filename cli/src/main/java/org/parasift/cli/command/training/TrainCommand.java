@@ -19,6 +19,8 @@ import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.HeldOutPredictions;
@@ -301,11 +303,12 @@ public final class TrainCommand extends BaseCommand {
     /** Reports why a model is not saved. The predictions show the rows behind that, so they are written. */
     private void reject(Outcome outcome, boolean resultOnStandardOutput) throws IOException {
         if (outcome instanceof Outcome.FineTuning run) {
-            ResultScreens.unsaved(run).print(console, 0, resultOnStandardOutput);
+            ResultScreens.unsaved(run, console.wording()).print(console, 0, resultOnStandardOutput);
         }
         writePredictions(outcome);
-        console.complain(
-                outcome.corpus().file() + ": " + outcome.objection().orElseThrow() + " (--anyway writes the model)");
+        Problem objection = Problem.of(outcome.objection().orElseThrow())
+                .at(outcome.corpus().file());
+        console.complain(objection.withRemedy(Setting.ANYWAY.plus(" writes the model")));
         exitCode = ExitCode.BAD_INPUT;
     }
 
@@ -315,7 +318,7 @@ public final class TrainCommand extends BaseCommand {
         List<String> reading =
                 new ArrayList<>(columns.forFilesLike(first, !outcome.corpus().standalone()));
         reading.addAll(multiLabel.separatorOption());
-        Screen screen = new ResultScreens(encoder, examples).of(outcome);
+        Screen screen = new ResultScreens(encoder, examples, console.wording()).of(outcome);
         new NextSteps(outcome, files, toFile, reading, predictions.isWanted(), report.isWanted()).addTo(screen);
         if (data.isEmpty() && toFile && outcome instanceof Outcome.SingleLabel) {
             screen.verbatim("try it    " + PredictCommand.example(TrainingText.near(files.model())));

@@ -138,7 +138,7 @@ public final class TrainTopicCommand extends BaseCommand {
         String hash = result.model().manifest().getOrDefault(DATA_HASH, "");
         earlier.requireHashes(DATA_HASH::equals, Set.of(hash));
         console.describe(
-                OwnTopicText.of(source, result, aim.isPresent())
+                OwnTopicText.of(source, result, aim.isPresent(), console.wording())
                         + ModelOutput.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
     }

@@ -3,6 +3,7 @@ package org.parasift.cli.command.training;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.report.Findings;
@@ -42,7 +43,7 @@ record TrainingReport(Outcome.SingleLabel outcome, Findings findings) {
                         outcome.model(),
                         findings,
                         curve,
-                        outcome.warnings(),
+                        outcome.warnings().stream().map(Problem::toString).toList(),
                         command,
                         selection)
                 .html(outcome);

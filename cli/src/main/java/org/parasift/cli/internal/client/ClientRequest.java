@@ -7,7 +7,9 @@ import java.util.Optional;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -87,17 +89,21 @@ public record ClientRequest(
         try {
             MarkupSource source = MarkupSource.decode(page, Optional.empty());
             if (source.problem().isPresent()) {
-                String problem = String.valueOf(source.problem().get().getMessage());
-                throw new MalformedDataException(
-                        0,
-                        TextDecoder.withAdvice(
-                                problem.replace(TextDecoder.ADVICE, "pass a str, such as page.decode('windows-1252')"),
-                                "pass a str, such as page.decode(errors='replace')"));
+                throw source.problem().get();
             }
             return source.text();
         } catch (MalformedDataException e) {
-            throw new InputException(id, e.line(), String.valueOf(e.getMessage()), e);
+            throw InputFiles.invalid(id, new MalformedDataException(0, withRemedyForBytes(e.problem())));
         }
+    }
+
+    /** Python has no setting for the charset, because a program can decode the page itself. */
+    private static Problem withRemedyForBytes(Problem problem) {
+        if (!problem.isUndecodable() || !problem.mentionsSetting()) {
+            return problem;
+        }
+        String argument = problem.remedy().equals(TextDecoder.NAME_CHARSET) ? "'windows-1252'" : "errors='replace'";
+        return problem.withRemedy("pass a str, such as page.decode(" + argument + ")");
     }
 
     private static byte[] pageBytes(InputDocument.Text record) {

@@ -1,6 +1,7 @@
 package org.parasift.cli.internal.columns;
 
 import java.util.List;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.InputException;
 
 /** Signals input that cannot be read as requested, with lines of advice to print below the message. */
@@ -9,8 +10,8 @@ public final class AdviceException extends RuntimeException {
 
     private final String advice;
 
-    AdviceException(String message, List<String> advice, InputException cause) {
-        super(message, cause);
+    AdviceException(Problem problem, List<String> advice, InputException cause) {
+        super(problem.toString(), cause);
         this.advice = String.join("\n", advice);
     }
 

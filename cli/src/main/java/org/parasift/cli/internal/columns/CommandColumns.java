@@ -12,6 +12,7 @@ import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.problem.CommandLineWording;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Connects a {@link ColumnChooser} to the options and the console of a command. */
@@ -21,7 +22,7 @@ public final class CommandColumns {
     /** Returns whether the user named the column of a field. */
     public static Predicate<Field> given(CommandSpec command) {
         return field -> command.commandLine() != null
-                && command.commandLine().getParseResult().hasMatchedOption(field.option());
+                && command.commandLine().getParseResult().hasMatchedOption(CommandLineWording.option(field.setting()));
     }
 
     /** Creates a chooser that prints its notes. */

@@ -21,9 +21,11 @@ import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.CommandLineWording;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.data.FurtherColumns;
 import org.parasift.train.internal.data.LabelledReader;
 import org.parasift.train.internal.data.TrainingColumns;
@@ -126,31 +128,35 @@ public final class LabelledInput {
             advice.add("Check the columns in this command, and run it:");
             advice.add("  parasift " + ShellWords.line(commandWith(guess.best())));
         }
-        String message = CommandLineMessage.of(failure);
-        boolean ambiguous = message.contains("(expected one; see --");
-        return new AdviceException(ambiguous ? message : source.name() + ": " + guess.problem(), advice, failure);
+        Problem problem = IoMessages.problemOf(failure);
+        boolean isAmbiguous = problem.kind() == Problem.Kind.AMBIGUOUS_FIELD;
+        return new AdviceException(isAmbiguous ? problem : guess.problem().at(source.name()), advice, failure);
     }
 
     /** Returns the user's arguments with options that select these columns. */
     private List<String> commandWith(Map<Field, String> columns) {
-        Set<String> names = columns.keySet().stream().map(Field::option).collect(Collectors.toSet());
+        Set<String> names = columns.keySet().stream().map(LabelledInput::option).collect(Collectors.toSet());
         List<String> words = new ArrayList<>(GivenArguments.without(
                 command, option -> Stream.of(option.names()).anyMatch(names::contains)));
         // A separate word that starts with - or @ would be taken for an option or a file of arguments.
         columns.forEach((field, name) -> words.addAll(
                 name.startsWith("-") || name.startsWith("@")
-                        ? List.of(field.option() + "=" + name)
-                        : List.of(field.option(), name)));
+                        ? List.of(option(field) + "=" + name)
+                        : List.of(option(field), name)));
         return words;
     }
 
-    /** Mentions {@code --lenient} if a record is at fault and its message names no option of its own. */
+    private static String option(Field field) {
+        return CommandLineWording.option(field.setting());
+    }
+
+    /** Mentions {@code --lenient} if a record is at fault and the problem names no setting of its own. */
     private RuntimeException withAdvice(InputException failure) {
-        String message = CommandLineMessage.of(failure);
-        return failure.line() == 0 || message.contains(" --") || options.lenient() || options.strict()
+        Problem problem = IoMessages.problemOf(failure);
+        return failure.line() == 0 || problem.mentionsSetting() || options.lenient() || options.strict()
                 ? failure
                 : new AdviceException(
-                        message,
+                        problem,
                         List.of("--lenient skips malformed records, if the rest of the file can be read."),
                         failure);
     }

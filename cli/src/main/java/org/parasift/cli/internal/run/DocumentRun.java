@@ -16,16 +16,19 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.features.internal.column.MissingColumnException;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.Layout;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.data.CommandLineMessage;
 
 /**
  * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
@@ -59,8 +62,6 @@ public final class DocumentRun {
 
     /** An odd number that makes the checksum of the input depend on the order of its records. */
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
-
-    static final String HEAP_ADVICE = " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
 
     private final Console console;
     private final InputOptions input;
@@ -137,7 +138,9 @@ public final class DocumentRun {
                 InputDocument document = documents.next();
                 tasks.submit(
                         Math.max(size(document), workload.minSize()),
-                        () -> new Checked<>(done(document, work), files == null ? 0 : RecordChecksum.of(document)));
+                        () -> new Checked<>(
+                                done(document, own -> work.apply(worded(own))),
+                                files == null ? 0 : RecordChecksum.of(document)));
             }
             tasks.finish();
             sink.end(reader);
@@ -248,38 +251,44 @@ public final class DocumentRun {
         return done(article, unlessFailed).record();
     }
 
+    /** Makes the reason of a failed record, which is part of the output, that of the front end. */
+    private InputDocument worded(InputDocument document) {
+        return document instanceof InputDocument.Failed failure ? failure.in(console.wording()) : document;
+    }
+
     /** Turns a record that is rejected or exhausts the heap into a failed record. */
     private static <R> Done<R> done(InputDocument document, Function<InputDocument, R> work) {
-        String reason;
+        Problem problem;
         try {
             return new Done<>(document, document, work.apply(document));
-        } catch (InputException e) {
-            reason = CommandLineMessage.of(e);
+        } catch (InputException | InvalidInputException e) {
+            problem = IoMessages.problemOf(e);
         } catch (MissingColumnException e) {
-            reason = withoutColumn(document, e.column());
+            problem = withoutColumn(document, e.column());
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof InputDocument.Text text
                     ? text.article().paragraphs().size()
                     : 0;
-            reason = document.id() + ": out of memory with " + NumberFormats.count(paragraphs, "paragraph")
-                    + HEAP_ADVICE;
+            problem = Problem.of("out of memory with " + NumberFormats.count(paragraphs, "paragraph"))
+                    .withRemedy(Setting.LARGER_HEAP)
+                    .at(document.id());
         }
         InputDocument failure = document instanceof InputDocument.Text text
-                ? text.failed(reason)
-                : new InputDocument.Failed(document.id(), reason, document.origin());
+                ? text.failed(problem)
+                : new InputDocument.Failed(document.id(), problem, document.origin());
         return new Done<>(document, failure, work.apply(failure));
     }
 
     /** Describes a JSON record that lacks a feature column. In any other format all records lack it, so the run ends. */
-    private static String withoutColumn(InputDocument document, String column) {
+    private static Problem withoutColumn(InputDocument document, String column) {
         String file = InputFiles.shown(document.origin().file());
         String what = "no feature column " + MalformedDataException.quote(column);
         String expected = "it in every record, blank or null if unknown, because the model was trained with it";
         if (document.origin().json().isEmpty()) {
             throw new InputException(file, 0, what, expected);
         }
-        return file + " (id " + document.id() + "): " + what + " (expected " + expected + ")";
+        return Problem.of(what, expected).at(file + " (id " + document.id() + ")");
     }
 
     private <R> void write(Checked<R> checked, Sink<R> sink, InputReadings.Reading documents) throws IOException {
@@ -287,13 +296,13 @@ public final class DocumentRun {
         boolean wanted = !sink.ignores(done.read());
         if (wanted && done.document() instanceof InputDocument.Failed failure) {
             if (replacesInput) {
-                throw new IOException(failure.reason() + "; the input was left unchanged");
+                throw new ProblemException(failure.problem().and("the input was left unchanged"));
             }
             if (input.strict()) {
-                throw new IOException(failure.reason());
+                throw new ProblemException(failure.problem());
             }
-            fail(failure.reason());
-            noteIfUndecodable(failure.reason(), input, files);
+            fail(failure.problem().in(console.wording()));
+            noteIfUndecodable(failure.problem(), input, files);
             if (done.read() instanceof InputDocument.Text text) {
                 sink.failed(text);
             }
@@ -313,8 +322,8 @@ public final class DocumentRun {
     }
 
     /** Keeps a run that has lost a record to its charset from replacing a good output, unless failures are accepted. */
-    static void noteIfUndecodable(String reason, InputOptions input, @Nullable OutputFiles files) {
-        if (files != null && !input.lenient() && TextDecoder.isUndecodable(reason)) {
+    static void noteIfUndecodable(Problem problem, InputOptions input, @Nullable OutputFiles files) {
+        if (files != null && !input.lenient() && problem.isUndecodable()) {
             files.lackUndecodable();
         }
     }

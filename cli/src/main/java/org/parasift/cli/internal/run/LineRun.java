@@ -20,6 +20,9 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.predictions.PredictionRecords;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
@@ -46,7 +49,7 @@ public final class LineRun {
     /** The result of a batch, with the checksum of the input up to its end. */
     private static final class Labelled {
         final StringBuilder lines;
-        final List<String> failures = new ArrayList<>();
+        final List<Problem> failures = new ArrayList<>();
         final long inputChecksum;
         long records;
         long replaced;
@@ -155,13 +158,15 @@ public final class LineRun {
         console.counts().add(done.records);
         if (input.strict() && !done.failures.isEmpty()) {
             out.write(done.lines.substring(0, done.beforeFailure));
-            throw new IOException(done.failures.get(0));
+            throw new ProblemException(done.failures.getFirst());
         }
-        done.failures.forEach(console.counts()::fail);
-        done.failures.forEach(console::complain);
-        done.failures.forEach(reason -> DocumentRun.noteIfUndecodable(reason, input, files));
+        for (Problem failure : done.failures) {
+            console.counts().fail(failure.toString());
+            console.complain(failure);
+            DocumentRun.noteIfUndecodable(failure, input, files);
+        }
         failed += done.failures.size();
-        hasUnreadRest |= done.failures.stream().anyMatch(IoMessages::leavesRestUnread);
+        hasUnreadRest |= done.failures.stream().anyMatch(Problem::leavesRestUnread);
         replaced += done.replaced;
         out.write(done.lines);
         if (files != null) {
@@ -200,22 +205,24 @@ public final class LineRun {
         try {
             String text = LabelledLines.text(cursor.text());
             if (text.isEmpty()) {
-                fail(done, cursor.place() + ": " + BLANK_LINE);
+                fail(done, Problem.of(BLANK_LINE).at(cursor.place()));
             } else {
                 done.lines.append(labelLine.apply(text));
             }
         } catch (InvalidInputException e) {
-            fail(done, String.valueOf(e.getMessage()));
+            fail(done, IoMessages.problemOf(e));
         } catch (OutOfMemoryError e) {
-            fail(done, cursor.place() + ": out of memory" + DocumentRun.HEAP_ADVICE);
+            fail(
+                    done,
+                    Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP).at(cursor.place()));
         }
     }
 
-    private static void fail(Labelled done, String reason) {
+    private static void fail(Labelled done, Problem problem) {
         if (done.failures.isEmpty()) {
             done.beforeFailure = done.lines.length();
         }
-        done.failures.add(reason);
+        done.failures.add(problem);
         done.lines.append(PredictionRecords.ERROR).append('\n');
     }
 }

@@ -114,7 +114,7 @@ class NextStepsTest {
         assertThat(train(SECTIONS, "--text-column", "label", "--label-column", "text", "--anyway")
                         .succeeded()
                         .out())
-                .contains("NO BETTER THAN GUESSING", "columns may be swapped", "\ngain      none");
+                .contains("NO BETTER THAN GUESSING", "texts and labels may be swapped", "\ngain      none");
     }
 
     @ParameterizedTest

@@ -5,6 +5,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.io.internal.stream.Decompression;
 
 /** The rows of a binary table, header rows included. Not thread-safe. */
 public interface RowSource extends Closeable {
@@ -39,18 +43,18 @@ public interface RowSource extends Closeable {
 
         void check(long partSize, long totalSize) throws IOException {
             if (totalSize > total) {
-                throw new IOException("decompresses to more than " + total
-                        + " bytes (possible decompression bomb; see --largest-ratio)");
+                throw Decompression.bomb(total + " bytes");
             }
             if (partSize > part) {
-                throw new IOException("needs more than " + part
-                        + " bytes of memory at once (increase the heap size, as in PARASIFT_JAVA_OPTS=-Xmx8g)");
+                throw new ProblemException(Problem.of("needs more than " + part + " bytes of memory at once")
+                        .withRemedy(Setting.LARGER_HEAP));
             }
         }
 
         void checkRow(long size) throws IOException {
             if (size > row) {
-                throw new IOException("a row or part of more than " + row + " bytes (see --largest-record)");
+                throw new ProblemException(Problem.of("a row or part of more than " + row + " bytes")
+                        .see(Setting.LARGEST_RECORD));
             }
         }
     }

@@ -7,10 +7,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * The columns of one file. The user's options come first, then the columns of a model's training run, then the default names and
@@ -19,7 +21,7 @@ import org.parasift.io.internal.field.Field;
  * @param changes the columns to read instead of the requested ones
  * @param notes what to tell the user about them, and about columns that may be wrong
  */
-public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evidence evidence) {
+public record ColumnChoice(Map<Field, String> changes, List<Problem> notes, Evidence evidence) {
     static final ColumnChoice NONE = new ColumnChoice(Map.of(), List.of());
 
     /** The number of labelled rows that show whether the names are right. Of other input, the first row does. */
@@ -38,7 +40,7 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
         NONE
     }
 
-    ColumnChoice(Map<Field, String> changes, List<String> notes) {
+    ColumnChoice(Map<Field, String> changes, List<Problem> notes) {
         this(changes, notes, Evidence.NONE);
     }
 
@@ -83,7 +85,7 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
         private final boolean isFirstRow;
         private final Map<Field, String> recorded;
         private final Map<Field, String> changes;
-        private final List<String> notes = new ArrayList<>();
+        private final List<Problem> notes = new ArrayList<>();
 
         Chooser(TableSource file, ColumnRequest request, boolean isFirstRow) {
             this.file = file;
@@ -101,13 +103,15 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
             }
             String label = request.sought().get(Field.LABEL);
             if (label != null && !recorded.containsKey(Field.LABEL)) {
-                notes.addFirst(
-                        "the model was trained on the labels in column " + quote(label) + ", which this file lacks");
+                notes.addFirst(Problem.of(
+                        "the model was trained on the labels in column " + quote(label) + ", which this file lacks"));
             }
             if (!recorded.isEmpty()) {
-                notes.addFirst(recorded.entrySet().stream()
-                        .map(column -> column.getKey().option() + " " + quote(column.getValue()))
-                        .collect(Collectors.joining(" ", "read like the model's training data, with ", "")));
+                List<Phrase> settings = recorded.entrySet().stream()
+                        .map(column -> column.getKey().setting().naming(column.getValue()))
+                        .toList();
+                notes.addFirst(Problem.of(
+                        Phrase.of("read like the model's training data, with ").plus(Phrase.together(settings))));
             }
             return new ColumnChoice(changes, notes, evidence);
         }
@@ -174,7 +178,8 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
                 changes.remove(Field.TEXT);
             } else if (text.isWorthRecording()) {
                 changes.put(Field.TEXT, named.name());
-                notes.add("the text is read from " + quote(named.name()) + " (see --text-column)");
+                notes.add(Problem.of("the text is read from " + quote(named.name()))
+                        .see(Setting.TEXT_COLUMN));
             }
             text.warning().ifPresent(notes::add);
             boolean isDoubtful = isFirstRow && (better.isPresent() || text.isDoubtful());
@@ -196,7 +201,8 @@ public record ColumnChoice(Map<Field, String> changes, List<String> notes, Evide
                     .flatMap(field -> survey.column(column(field)).stream())
                     .forEach(others::remove);
             if (!others.isEmpty()) {
-                notes.add("the label could also be in " + ColumnSurvey.names(others) + " (see --label-column)");
+                notes.add(Problem.of("the label could also be in " + ColumnSurvey.names(others))
+                        .see(Setting.LABEL_COLUMN));
             }
         }
 

@@ -76,7 +76,7 @@ public final class ColumnChooser implements ColumnSelector {
             }
         }
         isShared = different.size() <= 1;
-        shared = isShared ? new ColumnChoice(shared.changes(), notes.lines()) : ColumnChoice.NONE;
+        shared = isShared ? new ColumnChoice(shared.changes(), notes.problems()) : ColumnChoice.NONE;
         report.accept(isShared ? notes : new Notices());
         return this;
     }

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Suggestion;
 
 /**
@@ -127,22 +130,24 @@ public final class ColumnGuess {
     }
 
     /** Says which columns a {@linkplain #isCertain certain} guess uses. */
-    public String notice() {
-        return (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0))
+    public Problem notice() {
+        String cause = (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0))
                 + (texts.get(0).holdsTexts() ? "" : ", which " + texts.get(0).contents().phrase + ",")
                 + " and the label from " + shown(labels.get(0))
-                + ", the only columns that fit (see --text-column and --label-column)";
+                + ", the only columns that fit";
+        return Problem.of(cause).see(Setting.TEXT_COLUMN, Setting.LABEL_COLUMN);
     }
 
-    /** Says which of the requested columns is empty or missing, and which options select others. */
-    public String problem() {
+    /** Says which of the requested columns is empty or missing, and which settings select others. */
+    public Problem problem() {
         List<Field> empty =
                 REQUIRED.stream().filter(field -> empty(field).isPresent()).toList();
-        String options = (empty.isEmpty() ? missing() : empty)
-                .stream().map(Field::option).collect(Collectors.joining(" and "));
-        return empty.isEmpty() && !survey.hasHeader()
-                ? finding() + " (for a table without a header, give column numbers with " + options + ")"
-                : finding() + " (select another with " + options + ")";
+        Phrase[] settings = (empty.isEmpty() ? missing() : empty)
+                .stream().map(Field::setting).toArray(Phrase[]::new);
+        String action = empty.isEmpty() && !survey.hasHeader()
+                ? "for a table without a header, give column numbers with "
+                : "select another with ";
+        return Problem.of(finding()).withRemedy(Phrase.of(action).plus(Phrase.clauses(" and ", settings)));
     }
 
     /** Says which of the requested columns is empty or missing. */

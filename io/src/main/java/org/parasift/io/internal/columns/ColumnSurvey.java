@@ -106,7 +106,7 @@ final class ColumnSurvey {
                     && record.json().isPresent()
                     && record.value(Field.TEXT).isEmpty();
             DataRecord second = mayWrap ? TableSource.next(reader) : null;
-            boolean isWellFormed = record.wrong().isEmpty() && layout.isPresent();
+            boolean isWellFormed = record.problem().isEmpty() && layout.isPresent();
             switch (record.source().orElse(null)) {
                 case JsonObject object
                 when mayWrap && second == null ->

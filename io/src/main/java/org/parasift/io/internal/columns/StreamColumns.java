@@ -19,6 +19,10 @@ import org.parasift.io.internal.columns.ColumnChoice.Evidence;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.BulkFilter;
 import org.parasift.io.internal.stream.LookAhead;
 
@@ -110,8 +114,10 @@ public final class StreamColumns {
                         .map(name -> "are in " + quote(name))
                         .orElseGet(
                                 () -> "are not in " + quote(early.replacement().orElseThrow()));
-                throw new IOException("the texts " + column + ", which the first record did not show, so the results"
-                        + " so far are wrong (expected --text-column with the name of their column)");
+                String cause = "the texts " + column
+                        + ", which the first record did not show, so the results so far are wrong";
+                throw new ProblemException(Problem.of(cause)
+                        .withRemedy(Phrase.of("name their column with ").plus(Setting.TEXT_COLUMN)));
             }
         }
     }

@@ -3,6 +3,8 @@ package org.parasift.io.internal.columns;
 import static org.parasift.io.internal.stream.MalformedDataException.quote;
 
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
@@ -55,7 +57,7 @@ public final class TextCheck {
     /** Adds the warning about a file, if there were enough records to tell. */
     public void report(String file, Notices notices) {
         if (records >= TextColumn.ENOUGH_ROWS && !holdsTexts && !values.holdsTexts()) {
-            notices.add(values.warning(column) + " (see --text-column)", file);
+            notices.add(Problem.of(values.warning(column)).see(Setting.TEXT_COLUMN), file);
         }
     }
 }

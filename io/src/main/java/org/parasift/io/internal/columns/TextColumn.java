@@ -10,6 +10,8 @@ import java.util.Set;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.Teaser;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * Compares the column that a name selects for the text with the other columns. It is replaced only if it cannot have been
@@ -49,7 +51,7 @@ final class TextColumn {
      * @param isEvidentAtOnce whether the first record of a stream is enough to show it
      * @param isOfTeaser whether the replaced column has teasers, which are read where the new column is empty
      */
-    record Replacement(ColumnProfile column, String note, boolean isEvidentAtOnce, boolean isOfTeaser) {}
+    record Replacement(ColumnProfile column, Problem note, boolean isEvidentAtOnce, boolean isOfTeaser) {}
 
     TextColumn(ColumnSurvey survey, ColumnProfile named, ColumnRequest request, boolean isRecorded) {
         this.survey = survey;
@@ -88,11 +90,9 @@ final class TextColumn {
                 .filter(rival -> !rival.equals(better) && !isDefault(better))
                 .filter(rival -> request.isLabelled() || isStory(rival) || !hasTextName(better))
                 .toList();
-        String note =
-                "the text is read from " + quote(better.name()) + ", because " + quote(named.name()) + " " + reason
-                        + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others))
-                        + " (see --text-column)";
-        return new Replacement(better, note, isEvidentAtOnce, false);
+        String note = "the text is read from " + quote(better.name()) + ", because " + quote(named.name()) + " "
+                + reason + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others));
+        return new Replacement(better, Problem.of(note).see(Setting.TEXT_COLUMN), isEvidentAtOnce, false);
     }
 
     private Replacement replaceTeaser(ColumnProfile whole) {
@@ -194,18 +194,19 @@ final class TextColumn {
     }
 
     /** Warns if the column holds no texts, or names the others that fit as well. */
-    Optional<String> warning() {
+    Optional<Problem> warning() {
         List<ColumnProfile> others = rivals().stream()
                 .filter(rival -> !named.holdsTexts() || fitsAsWell(rival))
                 .toList();
         if (others.isEmpty()) {
-            return Optional.of(named.warning("column " + quote(named.name())) + " (see --text-column)")
+            return Optional.of(Problem.of(named.warning("column " + quote(named.name())))
+                            .see(Setting.TEXT_COLUMN))
                     .filter(_ -> !named.holdsTexts() && survey.rows() >= ENOUGH_ROWS);
         }
         String start = named.holdsTexts()
                 ? "the text could also be in "
                 : named.warning("column " + quote(named.name())) + "; the text may be in ";
-        return Optional.of(start + ColumnSurvey.names(others) + " (see --text-column)");
+        return Optional.of(Problem.of(start + ColumnSurvey.names(others)).see(Setting.TEXT_COLUMN));
     }
 
     /** Any text may be the one that was labelled, but other commands expect a title beside the text. */

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.fasttext.FastTextLine;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
@@ -41,9 +43,8 @@ final class FastTextReader extends DataReader {
         while (window.size() > 0 || window.fill()) {
             line++;
             int length = lineLength();
-            DataRecord record = length > options.largest()
-                    ? record(Map.of(), RecordOptions.tooLarge(options.largest()))
-                    : parse(length);
+            DataRecord record =
+                    length > options.largest() ? failed(RecordOptions.tooLarge(options.largest())) : parse(length);
             skipLine();
             if (record != null) {
                 return record;
@@ -78,7 +79,7 @@ final class FastTextReader extends DataReader {
         try {
             content = decode(window.start() + length, window.offset(window.start()), line);
         } catch (MalformedDataException e) {
-            return record(Map.of(), String.valueOf(e.getMessage()));
+            return failed(e.problem());
         }
         if (content.isBlank()) {
             return null;
@@ -87,7 +88,7 @@ final class FastTextReader extends DataReader {
         Map<Field, String> values = new EnumMap<>(Field.class);
         values.put(Field.LABEL, cell(new LinkedHashSet<>(parsed.labels())));
         values.put(Field.TEXT, texts.of(parsed.text(), line));
-        return record(values, "");
+        return new DataRecord(line, line, values, Optional.empty());
     }
 
     /** Returns one label as it is, and several as a JSON array. */
@@ -97,7 +98,7 @@ final class FastTextReader extends DataReader {
                 : labels.stream().map(JsonObject::quote).toList().toString();
     }
 
-    private DataRecord record(Map<Field, String> values, String wrong) {
-        return new DataRecord(line, line, values, wrong);
+    private DataRecord failed(Problem problem) {
+        return new DataRecord(line, line, Map.of(), Optional.of(problem));
     }
 }

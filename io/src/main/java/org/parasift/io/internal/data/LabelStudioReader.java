@@ -24,6 +24,9 @@ import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.JsonTrees;
 import org.parasift.io.internal.objects.JsonSequence;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.RowSampler;
@@ -87,18 +90,20 @@ final class LabelStudioReader extends DataReader {
             return null;
         }
         tasks.takeBetween();
-        if (!tasks.problem().isEmpty()) {
+        if (tasks.problem().isPresent()) {
             return record(Map.of(), tasks.problem());
         }
         JsonNode task;
         try {
             task = JsonSyntax.tree(decode(tasks.end(), window.offset(window.start()), tasks.line()));
         } catch (MalformedDataException e) {
-            return record(Map.of(), String.valueOf(e.getMessage()));
+            return record(Map.of(), Optional.of(e.problem()));
         }
         return task.path("data").isObject()
-                ? record(values(task), "")
-                : record(Map.of(), "a Label Studio task without 'data' (expected an object with the text)");
+                ? record(values(task), Optional.empty())
+                : record(
+                        Map.of(),
+                        Optional.of(Problem.of("a Label Studio task without 'data'", "an object with the text")));
     }
 
     /** Before version 1.0, Label Studio called annotations completions. */
@@ -154,8 +159,7 @@ final class LabelStudioReader extends DataReader {
         boolean unannotated = annotations(task).findValue("to_name") == null;
         if (options.fields().isNamed(Field.TEXT) || (annotated.isEmpty() && strings.size() != 1 && !unannotated)) {
             throw new MalformedDataException(
-                    tasks.line(),
-                    String.valueOf(options.fields().missing(Field.TEXT, keys).getMessage()));
+                    tasks.line(), options.fields().missing(Field.TEXT, keys).problem());
         }
         return annotated.orElse(strings.isEmpty() ? "" : strings.get(0));
     }
@@ -205,8 +209,11 @@ final class LabelStudioReader extends DataReader {
         if (candidates.size() > 1) {
             throw new MalformedDataException(
                     tasks.line(),
-                    "Label Studio annotations answer several questions: " + quote(String.join(", ", candidates)),
-                    "one; select it with --label-column");
+                    Problem.of(
+                                    "Label Studio annotations answer several questions: "
+                                            + quote(String.join(", ", candidates)),
+                                    "one")
+                            .withRemedy(Phrase.of("select it with ").plus(Setting.LABEL_COLUMN)));
         }
         return candidates.get(0);
     }
@@ -240,7 +247,7 @@ final class LabelStudioReader extends DataReader {
         }
     }
 
-    private DataRecord record(Map<Field, String> values, String wrong) {
-        return new DataRecord(tasks.line(), ++number, values, wrong);
+    private DataRecord record(Map<Field, String> values, Optional<Problem> problem) {
+        return new DataRecord(tasks.line(), ++number, values, problem);
     }
 }

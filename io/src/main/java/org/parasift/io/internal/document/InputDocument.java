@@ -12,6 +12,8 @@ import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -54,7 +56,7 @@ public sealed interface InputDocument {
             HtmlText.page(id, origin.value(), remarks::add);
         }
         String cause = remarks.isEmpty() ? " (expected a line that is not blank)" : ": " + remarks.get(0);
-        return new Failed(id, where + ": no paragraph" + cause);
+        return new Failed(id, Problem.of("no paragraph" + cause).at(where));
     }
 
     /**
@@ -75,7 +77,7 @@ public sealed interface InputDocument {
         HtmlText.Parsed parsed = HtmlText.parsePage(id, html, remarks::add, markdown);
         WebPage page = parsed.page();
         if (page.article().paragraphs().isEmpty() && !remarks.isEmpty()) {
-            return new Failed(id, where + ": no paragraph: " + remarks.get(0));
+            return new Failed(id, Problem.of("no paragraph: " + remarks.get(0)).at(where));
         }
         remarks.forEach(remark -> notices.add(remark, where));
         return whole || page.article().paragraphs().isEmpty()
@@ -133,12 +135,12 @@ public sealed interface InputDocument {
         }
 
         /** Returns the failure of this article, with the source that writers pass through. */
-        public Failed failed(String reason) {
+        public Failed failed(Problem problem) {
             boolean isUsualLine =
                     origin.format() == Format.LINES && origin.line().isEmpty();
             return new Failed(
                     id,
-                    reason,
+                    problem,
                     isUsualLine ? origin.withBytes((article.text() + "\n").getBytes(StandardCharsets.UTF_8)) : origin);
         }
 
@@ -151,13 +153,23 @@ public sealed interface InputDocument {
      * A record that could not be processed.
      *
      * @param id the best available name
-     * @param reason the cause, with the file name and the line or byte
+     * @param problem the cause, with the file name and the line or byte
      * @param origin as much of the record as could be read
      */
-    record Failed(String id, String reason, Origin origin) implements InputDocument {
+    record Failed(String id, Problem problem, Origin origin) implements InputDocument {
         /** Creates a failure without its source. */
-        public Failed(String id, String reason) {
-            this(id, reason, Origin.NONE);
+        public Failed(String id, Problem problem) {
+            this(id, problem, Origin.NONE);
+        }
+
+        /** {@return the problem as it is written to outputs} */
+        public String reason() {
+            return problem.toString();
+        }
+
+        /** Returns a copy whose {@link #reason} is that of a front end. */
+        public Failed in(Wording wording) {
+            return new Failed(id, problem.fixedTo(wording), origin);
         }
     }
 }

@@ -6,23 +6,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /** A field of a record, with the column names that it is known by. */
 public enum Field {
     /** The text. */
-    TEXT("text", "--text-column", """
+    TEXT("text", Setting.TEXT_COLUMN, """
             body maintext articletext articlebody fulltext content contents articlecontent bodytext textbody rawtext \
             plaintext cleantext cleanedtext newstext pagetext contenthtml contentrendered content:encoded bodyhtml html \
             story article paragraph paragraphs sentence sentences blocks message document \
             texto texte testo tekst \u0442\u0435\u043A\u0441\u0442 inhalt contenu contenido contenuto \
             corpo cuerpo corps artikel articolo artigo contentelements storyelements contentblocks bodyblocks"""),
     /** The record's identifier. */
-    ID("id", "--id-column", "articleid docid documentid recordid textid uuid guid"),
+    ID("id", Setting.ID_COLUMN, "articleid docid documentid recordid textid uuid guid"),
     /** The article that a paragraph belongs to. */
     ARTICLE(
             "article",
-            "--article-column",
+            Setting.ARTICLE_COLUMN,
             numbered(
                             "article document doc story news post page text file",
                             "url link permalink uri title headline file filename path doc document story")
@@ -31,34 +33,34 @@ public enum Field {
     /** The number of a paragraph in its article. */
     PARAGRAPH(
             "paragraph",
-            "--paragraph-column",
+            Setting.PARAGRAPH_COLUMN,
             numbered(
                     "paragraph para par absatz sentence sent segment passage chunk block line part",
                     "para par position pos order seq sequence index idx")),
     /** The label. */
-    LABEL("label", "--label-column", "labels class category target tag annotation accept"),
+    LABEL("label", Setting.LABEL_COLUMN, "labels class category target tag annotation accept"),
     /** A finer class. */
-    KIND("kind", "--kind-column", ""),
+    KIND("kind", Setting.KIND_COLUMN, ""),
     /** The confidence in the label. */
-    SURE("sure", "--sure-column", ""),
+    SURE("sure", Setting.SURE_COLUMN, ""),
     /** The site that the article comes from. */
-    SITE("site", "--site-column", ""),
+    SITE("site", Setting.SITE_COLUMN, ""),
     /** The teaser that the text has displaced. It is the text of a record that has no other. */
-    TEASER("teaser", "--text-column", "");
+    TEASER("teaser", Setting.TEXT_COLUMN, "");
 
     /** The separators in a name, besides whitespace. */
     private static final String SEPARATORS = "-_.#\uFEFF\u200B";
 
     private final String usual;
-    private final String option;
+    private final Setting setting;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed
     private final List<String> others;
 
     /** Alternative names are space-separated, normalized by {@link #plain}, and in order of preference. */
-    Field(String usual, String option, String others) {
+    Field(String usual, Setting setting, String others) {
         this.usual = usual;
-        this.option = option;
+        this.setting = setting;
         this.others = others.isEmpty() ? List.of() : List.of(others.split(" ", -1));
     }
 
@@ -79,9 +81,9 @@ public enum Field {
         return usual;
     }
 
-    /** {@return the option that selects another name} */
-    public String option() {
-        return option;
+    /** {@return the setting that selects another name} */
+    public Setting setting() {
+        return setting;
     }
 
     /** Returns the names that are tried if the default one is missing. */
@@ -116,6 +118,7 @@ public enum Field {
         String found = one.equals(other)
                 ? "column " + quote(one) + " twice"
                 : "columns " + quote(one) + " and " + quote(other);
-        return new MalformedDataException(0, found, "one; see " + option);
+        return new MalformedDataException(
+                0, Problem.of(found, "one").see(setting).as(Problem.Kind.AMBIGUOUS_FIELD));
     }
 }

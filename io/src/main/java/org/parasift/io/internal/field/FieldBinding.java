@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -100,7 +103,7 @@ public final class FieldBinding {
     }
 
     /** Returns the error of a row that is an error response among the articles of a web service. */
-    public Optional<String> error(int text, IntFunction<String> values) {
+    public Optional<Problem> error(int text, IntFunction<String> values) {
         return choice == null
                 ? Optional.empty()
                 : error(fields, List.of(names.get(text)), values.apply(text), names, values);
@@ -112,7 +115,7 @@ public final class FieldBinding {
      * @param names the names of the record's top-level fields
      * @param values returns the value of one of these
      */
-    static Optional<String> error(
+    static Optional<Problem> error(
             FieldNames fields, List<String> path, String text, List<String> names, IntFunction<String> values) {
         if (!TextField.isMessage(TextField.telling(path))
                 || fields.isNamed(Field.TEXT)
@@ -122,9 +125,11 @@ public final class FieldBinding {
         boolean failed = IntStream.range(0, names.size())
                 .filter(i -> !TextField.isEmpty(values.apply(i)))
                 .anyMatch(i -> reportsFailure(Field.plain(names.get(i)), values.apply(i)));
-        String reason = "an error response (expected an article, not " + quote(text) + "; --text-field "
-                + quote(String.join(".", path)) + " reads it as one)";
-        return failed ? Optional.of(reason) : Optional.empty();
+        Phrase remedy = Setting.TEXT_FIELD.naming(String.join(".", path)).plus(" reads it as one");
+        return failed
+                ? Optional.of(Problem.of("an error response", "an article, not " + quote(text))
+                        .withRemedy(remedy))
+                : Optional.empty();
     }
 
     private static boolean reportsFailure(String name, String value) {
@@ -143,11 +148,11 @@ public final class FieldBinding {
      * @param found their names in the file
      * @return the warning, if there is one
      */
-    public Optional<String> check(Map<Field, String> record, Map<Field, String> found, IntFunction<String> values) {
+    public Optional<Problem> check(Map<Field, String> record, Map<Field, String> found, IntFunction<String> values) {
         String verdict = answer < 0 || ANSWER.equals(found.get(Field.LABEL)) ? "" : values.apply(answer);
         if (verdict.equals("reject") || verdict.equals("ignore")) {
             record.remove(Field.LABEL);
-            return Optional.of("the label is not used, because Prodigy's answer is " + quote(verdict));
+            return Optional.of(Problem.of("the label is not used, because Prodigy's answer is " + quote(verdict)));
         }
         String text = record.get(Field.TEXT);
         for (int whole : wholes) {
@@ -158,8 +163,8 @@ public final class FieldBinding {
                     && !FieldNames.numbersParagraphs(found)
                     && whole != text(values)
                     && new Teaser(text, name, values.apply(whole)).isPossible()) {
-                return Optional.of("the text may be a snippet, because " + quote(name) + " is much longer ("
-                        + Field.TEXT.option() + " " + quote(name) + " reads that instead)");
+                return Optional.of(Problem.of("the text may be a snippet, because " + quote(name) + " is much longer")
+                        .withRemedy(Setting.TEXT_COLUMN.naming(name).plus(" reads that instead")));
             }
         }
         return Optional.empty();

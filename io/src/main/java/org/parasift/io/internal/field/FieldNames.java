@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -91,8 +93,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     }
 
     /** Returns a notice if a field is read from an alternative name. */
-    public Optional<String> notice(Field field, String found) {
-        String notice = "the " + field.usual() + " is read from " + quote(found) + " (see " + field.option() + ")";
+    public Optional<Problem> notice(Field field, String found) {
+        Problem notice = Problem.of("the " + field.usual() + " is read from " + quote(found))
+                .see(field.setting());
         return plain(found).equals(plain(name(field))) ? Optional.empty() : Optional.of(notice);
     }
 
@@ -167,7 +170,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private int position(Field field, List<String> among, int text) {
         int number = number(name(field));
         if (number >= 0 && text != NONE && number(among.get(text).strip()) == number) {
-            throw new MalformedDataException(0, field.option() + " " + number, "another column than the text's");
+            Problem problem = Problem.of(field.setting().with(String.valueOf(number)));
+            throw new MalformedDataException(0, problem.expecting(Phrase.of("another column than the text's")));
         }
         boolean numbered = among.stream()
                 .mapToInt(name -> number(name.strip()))
@@ -242,15 +246,14 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                         ? quote(name)
                         : name)
                 .collect(Collectors.joining(", ", "", more > 0 ? " and " + more + " more" : ""));
-        String advice =
-                "; see " + field.option() + (field == Field.LABEL ? ", or add labels with 'parasift label'" : "");
-        return named.stream().anyMatch(name -> name.length() > MAX_NAME_LENGTH)
-                ? new MalformedDataException(
-                        0,
+        Problem problem = named.stream().anyMatch(name -> name.length() > MAX_NAME_LENGTH)
+                ? Problem.of(
                         "no header with a column " + quote(name(field)),
-                        "column names in the first row, which has " + columns + advice)
-                : new MalformedDataException(
-                        0, "no column " + quote(name(field)), "it among the columns " + columns + advice);
+                        "column names in the first row, which has " + columns)
+                : Problem.of("no column " + quote(name(field)), "it among the columns " + columns);
+        String otherwise = field == Field.LABEL ? ", or add labels with 'parasift label'" : "";
+        return new MalformedDataException(
+                0, problem.withRemedy(Phrase.see(field.setting()).plus(otherwise)));
     }
 
     /**
@@ -262,15 +265,21 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         for (Field field : needed()) {
             int number = number(name(field));
             if (number < 0) {
+                Phrase expected = Phrase.of("a number for ")
+                        .plus(field.setting())
+                        .plus(" too, because ")
+                        .plus(leading().setting().with(name(leading())))
+                        .plus(" reads the first row as data");
                 throw new MalformedDataException(
                         0,
-                        "no header with a column " + quote(name(field)),
-                        "a number for " + field.option() + " too, because "
-                                + leading().option() + " " + name(leading()) + " reads the first row as data");
+                        Problem.of("no header with a column " + quote(name(field)))
+                                .expecting(expected));
             }
             if (number < 1 || number > width) {
+                Phrase expected =
+                        Phrase.of("a number from 1 to " + width + " for ").plus(field.setting());
                 throw new MalformedDataException(
-                        0, "no column " + number, "a number from 1 to " + width + " for " + field.option());
+                        0, Problem.of("no column " + number).expecting(expected));
             }
         }
     }

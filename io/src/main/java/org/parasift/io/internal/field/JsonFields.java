@@ -15,6 +15,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.ParsedJson;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
@@ -55,7 +57,7 @@ public final class JsonFields {
     }
 
     /** Why an object has no text. */
-    public enum Problem {
+    public enum Gap {
         NONE,
         ABSENT,
         NULL,
@@ -65,17 +67,22 @@ public final class JsonFields {
     }
 
     /**
-     * The text of an object and the offsets of its source. The value is null if there is a problem.
+     * The text of an object and the offsets of its source. The value is null if there is a gap.
      *
      * @param response describes an error response
      */
-    record Text(@Nullable String value, int start, int end, Problem problem, String response) {
+    record Text(
+            @Nullable String value,
+            int start,
+            int end,
+            Gap gap,
+            @Nullable Problem response) {
         static Text of(String value, ParsedJson source) {
-            return new Text(value, source.start(), source.end(), Problem.NONE, "");
+            return new Text(value, source.start(), source.end(), Gap.NONE, null);
         }
 
-        static Text lacking(Problem problem) {
-            return new Text(null, 0, 0, problem, "");
+        static Text lacking(Gap gap) {
+            return new Text(null, 0, 0, gap, null);
         }
     }
 
@@ -104,8 +111,8 @@ public final class JsonFields {
             return content.end;
         }
 
-        public boolean has(Problem problem) {
-            return content.problem == problem;
+        public boolean has(Gap gap) {
+            return content.gap == gap;
         }
     }
 
@@ -141,7 +148,7 @@ public final class JsonFields {
         ParsedJson requested = object.get(textName);
         Map<List<String>, Member> members = new LinkedHashMap<>();
         if (requested == null) {
-            return found(object, search(object, members), Problem.ABSENT, members);
+            return found(object, search(object, members), Gap.ABSENT, members);
         }
         collect(object, List.of(), _ -> false, members);
         Member own = members.computeIfAbsent(
@@ -149,15 +156,14 @@ public final class JsonFields {
         boolean isText = requested.isString() || !own.text.isEmpty();
         if (!isText && requested.isObject()) {
             members.clear(); // as in {"value": "…", "language": "en"}
-            return found(object, searchIn(requested, own.path, members), Problem.OBJECT, members);
+            return found(object, searchIn(requested, own.path, members), Gap.OBJECT, members);
         }
-        Problem otherwise = requested.isNull() ? Problem.NULL : Problem.OTHER_TYPE;
+        Gap otherwise = requested.isNull() ? Gap.NULL : Gap.OTHER_TYPE;
         Text text = isText ? Text.of(own.text, requested) : Text.lacking(otherwise);
         return new Found(object, id(object), text, isText, members);
     }
 
-    private Found found(
-            ParsedJson object, Optional<Member> chosen, Problem otherwise, Map<List<String>, Member> members) {
+    private Found found(ParsedJson object, Optional<Member> chosen, Gap otherwise, Map<List<String>, Member> members) {
         chosen.ifPresent(member -> path = member.path);
         Text text = chosen.map(member -> unlessError(object, member)).orElseGet(() -> Text.lacking(otherwise));
         return new Found(object, id(object), text, false, members);
@@ -258,7 +264,7 @@ public final class JsonFields {
             return value.isContainerNode() && !value.isEmpty() ? value.toString() : value.asText();
         };
         return FieldBinding.error(names, path, chosen.text, object.names(), values)
-                .map(error -> new Text(null, 0, 0, Problem.ERROR_RESPONSE, error))
+                .map(error -> new Text(null, 0, 0, Gap.ERROR_RESPONSE, error))
                 .orElseGet(() -> Text.of(chosen.text, chosen.source));
     }
 
@@ -288,18 +294,20 @@ public final class JsonFields {
     }
 
     /** Returns why an object has no text, which may be that the search stopped at the depth limit. */
-    public String failure(Found found) {
+    public Problem failure(Found found) {
         String field = "field '" + textName + "'";
-        return switch (found.content.problem) {
-            case NONE -> "";
+        return switch (found.content.gap) {
+            case NONE -> throw new IllegalArgumentException("the object has a text");
             case ABSENT ->
                 depth(found.object.tree()) > MAX_DEPTH
-                        ? "deeply nested objects (expected the text within " + MAX_DEPTH + " levels)"
-                        : "no " + field + " (expected the text in it; see --text-field)";
-            case NULL -> field + " is null (expected the text)";
-            case OBJECT -> field + " is not a string (expected the text; in pandas, use to_json(orient=\"records\"))";
-            case OTHER_TYPE -> field + " is not a string (expected the text)";
-            case ERROR_RESPONSE -> found.content.response;
+                        ? Problem.of("deeply nested objects", "the text within " + MAX_DEPTH + " levels")
+                        : Problem.of("no " + field, "the text in it").see(Setting.TEXT_FIELD);
+            case NULL -> Problem.of(field + " is null", "the text");
+            case OBJECT ->
+                Problem.of(field + " is not a string", "the text")
+                        .withRemedy("in pandas, use to_json(orient=\"records\")");
+            case OTHER_TYPE -> Problem.of(field + " is not a string", "the text");
+            case ERROR_RESPONSE -> Objects.requireNonNull(found.content.response);
         };
     }
 
@@ -323,7 +331,7 @@ public final class JsonFields {
 
     /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
     public Found blank(Found missing) {
-        ParsedJson value = missing.has(Problem.ERROR_RESPONSE) ? null : inPlaceOfText(missing.object, "", true);
+        ParsedJson value = missing.has(Gap.ERROR_RESPONSE) ? null : inPlaceOfText(missing.object, "", true);
         return value != null && (value.isNullOrNaN() || (value.isArray() && JsonParagraphs.isEmpty(value.tree())))
                 ? new Found(missing.object, missing.id, Text.of("", value), missing.requested, missing.members)
                 : missing;

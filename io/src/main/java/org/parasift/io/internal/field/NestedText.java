@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.io.internal.json.JsonLiterals;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
@@ -23,9 +24,9 @@ public final class NestedText {
      *
      * @param id the id, if the row has one
      * @param text the text, which is empty if there is an error
-     * @param error why the row has no text, or an empty string
+     * @param error why the row has no text
      */
-    public record Found(Optional<String> id, String text, String error) {}
+    public record Found(Optional<String> id, String text, Optional<Problem> error) {}
 
     /** Prepares to search the rows of one table. */
     public NestedText(RecordOptions options) {
@@ -78,9 +79,11 @@ public final class NestedText {
             path = fields.otherPath(located);
             JsonFields.Found found = located.text() == null ? fields.blank(located) : located;
             Optional<String> id = Optional.ofNullable(found.id()).filter(own -> !own.isBlank());
-            return found.text() == null ? new Found(id, "", fields.failure(found)) : new Found(id, found.text(), "");
+            return found.text() == null
+                    ? new Found(id, "", Optional.of(fields.failure(found)))
+                    : new Found(id, found.text(), Optional.empty());
         } catch (MalformedDataException e) {
-            return new Found(Optional.empty(), "", String.valueOf(e.getMessage()));
+            return new Found(Optional.empty(), "", Optional.of(e.problem()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

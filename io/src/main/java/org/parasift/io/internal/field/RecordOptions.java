@@ -3,6 +3,9 @@ package org.parasift.io.internal.field;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * Controls how a table or JSON file is read.
@@ -58,9 +61,11 @@ public record RecordOptions(
         return name + ":" + line;
     }
 
-    /** Returns the message for a record above a limit in bytes. */
-    public static String tooLarge(long largest) {
-        return "a record of more than " + largest + " bytes (see --largest-record); the default limit grows with the"
-                + " heap, as in PARASIFT_JAVA_OPTS=-Xmx8g";
+    /** Describes a record above a limit in bytes. */
+    public static Problem tooLarge(long largest) {
+        Phrase heap =
+                Phrase.of("the default limit grows with the heap, as in ").plus(Setting.JVM_OPTION.with("-Xmx8g"));
+        return Problem.of("a record of more than " + largest + " bytes")
+                .withRemedy(Phrase.clauses("; ", Phrase.see(Setting.LARGEST_RECORD), heap));
     }
 }

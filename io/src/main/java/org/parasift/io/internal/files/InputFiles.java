@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.problem.ReadOptionsWording;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
 
@@ -41,9 +42,12 @@ public final class InputFiles {
         return bare;
     }
 
-    /** Attaches a file name to a problem that a parser has found. */
-    public static InvalidInputException invalid(String file, MalformedDataException problem) {
-        return new InvalidInputException(file, problem.line(), String.valueOf(problem.getMessage()));
+    /** Words a problem that a parser has found in a file for a Java program. */
+    public static InvalidInputException invalid(String file, MalformedDataException found) {
+        InvalidInputException invalid =
+                new InvalidInputException(file, found.line(), found.problem().in(ReadOptionsWording.JAVA));
+        invalid.initCause(found.in(file));
+        return invalid;
     }
 
     /** Returns the last name of a path. */

@@ -33,6 +33,7 @@ import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.ReadProgress;
 import org.parasift.io.internal.ids.IdQualifier;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
@@ -285,7 +286,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         }
         InputDocument next = ahead;
         ahead = null;
-        if (next instanceof InputDocument.Failed failure && IoMessages.leavesRestUnread(failure.reason())) {
+        if (next instanceof InputDocument.Failed failure && failure.problem().leavesRestUnread()) {
             notices.leftRestUnread();
         }
         return next;
@@ -308,10 +309,12 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
                 texts.add(next);
             }
             return next == null || source.folder().isEmpty() ? next : inFolder(next);
-        } catch (InvalidInputException | IOException e) {
-            return failed(e);
+        } catch (InvalidInputException e) {
+            return failed(IoMessages.problemOf(e));
         } catch (MalformedDataException e) {
-            return failed(InputFiles.invalid(InputFiles.shown(source.name()), e));
+            return failed(e.problem().at(InputFiles.shown(source.name()), e.line()));
+        } catch (IOException e) {
+            return failed(e);
         } catch (UncheckedIOException e) {
             return failed(Objects.requireNonNull(e.getCause()));
         }
@@ -321,20 +324,21 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         Origin origin = document.origin().in(source.folder());
         return switch (document) {
             case InputDocument.Text text -> new InputDocument.Text(text.id(), text.article(), origin);
-            case InputDocument.Failed failure -> new InputDocument.Failed(failure.id(), failure.reason(), origin);
+            case InputDocument.Failed failure -> new InputDocument.Failed(failure.id(), failure.problem(), origin);
         };
     }
 
-    private InputDocument failed(Exception cause) {
-        String reason = cause instanceof IOException e
-                ? IoMessages.of(InputFiles.shown(source.name()), e)
-                : String.valueOf(cause.getMessage());
+    private InputDocument failed(IOException cause) {
+        return failed(IoMessages.problemIn(InputFiles.shown(source.name()), cause));
+    }
+
+    private InputDocument failed(Problem problem) {
         try {
             finish();
         } catch (IOException e) {
             // The file has already been reported as failed.
         }
-        return new InputDocument.Failed(source.id().wholeOr(InputFiles.id(source.name())), reason);
+        return new InputDocument.Failed(source.id().wholeOr(InputFiles.id(source.name())), problem);
     }
 
     private void finish() throws IOException {

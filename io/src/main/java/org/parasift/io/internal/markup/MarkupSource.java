@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Charsets;
 import org.parasift.io.internal.stream.EncodedInput;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -111,7 +112,7 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
         if (isUtf8(bytes)) {
             return Optional.of(StandardCharsets.UTF_8);
         }
-        throw new MalformedDataException(0, unavailable.get());
+        throw new MalformedDataException(0, Problem.of(unavailable.get()).as(Problem.Kind.UNDECODABLE));
     }
 
     /** ISO 2022 has only 7-bit bytes, and leaves ASCII with an escape or a shift. */

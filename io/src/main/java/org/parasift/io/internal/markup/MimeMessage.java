@@ -9,14 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * The body of an MHTML page or email message: its inline parts in order, with HTML preferred among alternatives.
  *
- * @param error why a part cannot be decoded, in which case the source is empty; otherwise an empty string
+ * @param error why a part cannot be decoded, in which case the source is empty
  */
-public record MimeMessage(boolean isPage, MarkupSource source, String error) {
+public record MimeMessage(boolean isPage, MarkupSource source, Optional<Problem> error) {
     public static final Pattern END_OF_HEADER = Pattern.compile("\\r?\\n\\r?\\n");
 
     /** Matches a blank line, or the end of a line that is too long to have been wrapped. */
@@ -101,7 +102,7 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
     private static MimeMessage join(List<MimePart> parts) {
         boolean page = parts.stream().anyMatch(MimePart::isHtml);
         for (MimePart part : parts) {
-            if (!part.error.isEmpty()) {
+            if (part.error.isPresent()) {
                 return new MimeMessage(page, new MarkupSource("", 0), part.error);
             }
         }
@@ -111,7 +112,7 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
         long replaced = parts.stream().mapToLong(part -> part.source.replaced()).sum();
         Optional<MalformedDataException> problem =
                 parts.stream().flatMap(part -> part.source.problem().stream()).findFirst();
-        return new MimeMessage(page, new MarkupSource(text, replaced, problem), "");
+        return new MimeMessage(page, new MarkupSource(text, replaced, problem), Optional.empty());
     }
 
     private static String asHtml(MimePart part) {

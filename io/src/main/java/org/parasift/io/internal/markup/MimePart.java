@@ -21,6 +21,7 @@ import org.apache.james.mime4j.stream.MimeTokenStream;
 import org.apache.james.mime4j.stream.RawBody;
 import org.apache.james.mime4j.stream.RawField;
 import org.apache.james.mime4j.stream.RawFieldParser;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /** A MIME entity with its parts. Only plain text and HTML are decoded. */
@@ -40,7 +41,7 @@ final class MimePart {
      * Why the text cannot be decoded, or an empty string. That matters only if the part is in a body, so the source then
      * holds the undecoded bytes, which show whether it has text.
      */
-    String error = "";
+    Optional<Problem> error = Optional.empty();
 
     /** Parses a message. A {@code named} charset overrides the declared ones. */
     static MimePart parse(byte[] bytes, Optional<Charset> named) {
@@ -107,7 +108,7 @@ final class MimePart {
             try {
                 source = MarkupSource.decode(bytes, named, declared);
             } catch (MalformedDataException e) {
-                error = String.valueOf(e.getMessage());
+                error = Optional.of(e.problem());
                 source = new MarkupSource(new String(bytes, StandardCharsets.ISO_8859_1), 0);
             }
         }

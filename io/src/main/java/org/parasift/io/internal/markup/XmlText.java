@@ -21,6 +21,8 @@ import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 import org.jsoup.select.NodeFilter;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -90,7 +92,8 @@ public final class XmlText {
             }
             String other = OTHERS.get(name(root));
             if (other != null) {
-                throw new MalformedDataException(0, other, "articles; see --from text");
+                throw new MalformedDataException(
+                        0, Problem.of(other, "articles").see(Setting.INPUT_FORMAT.with("text")));
             }
             List<Element> items = FEEDS.contains(name(root))
                     ? root.select("> channel > item, > item, > entry, > *|entry")

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.JsonFields;
-import org.parasift.io.internal.field.JsonFields.Problem;
+import org.parasift.io.internal.field.JsonFields.Gap;
 import org.parasift.io.internal.field.JsonRows;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.ParsedJson;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.BrokenJson;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
@@ -26,7 +27,6 @@ import org.parasift.io.internal.record.JsonRecord;
 import org.parasift.io.internal.record.JsonTable;
 import org.parasift.io.internal.record.RowSampler;
 import org.parasift.io.internal.stream.ByteWindow;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
 
@@ -128,7 +128,7 @@ public final class JsonReader extends DataReader {
             return last;
         }
         JsonRecord ending = json.in(json.excerpt().endingFile(objects.takeBetween(), returned == 1));
-        return new DataRecord(last.line(), last.number(), last.values(), last.wrong(), ending);
+        return new DataRecord(last.line(), last.number(), last.values(), last.problem(), ending);
     }
 
     private boolean isIdle() {
@@ -147,10 +147,10 @@ public final class JsonReader extends DataReader {
                 if (objects.problem().isEmpty()) {
                     readObject();
                 } else {
-                    add(broken(objects.problem(), OversizedObject.id(objects.head(), options.fields())));
+                    add(broken(objects.problem().get(), OversizedObject.id(objects.head(), options.fields())));
                 }
             } catch (MalformedDataException e) {
-                add(unusable(String.valueOf(e.getMessage())));
+                add(unusable(e.problem()));
             }
         }
         return ready.poll();
@@ -232,7 +232,7 @@ public final class JsonReader extends DataReader {
                 add(record(object, fields.find(object), excerpt, Optional.of(row)));
             } catch (MalformedDataException e) {
                 JsonObject unread = new JsonObject(object, "", 0, 0, "", excerpt, Optional.of(row));
-                add(records.failed(String.valueOf(e.getMessage()), null, unread));
+                add(records.failed(e.problem(), null, unread));
             }
         }
         return true;
@@ -240,7 +240,7 @@ public final class JsonReader extends DataReader {
 
     /** Returns whether an object may describe an export, like the header of an SQL dump. A line on a pipe cannot wait. */
     private boolean mayDescribeWrappers(String line, JsonFields.Found found) {
-        return found.has(Problem.ABSENT)
+        return found.has(Gap.ABSENT)
                 && !hasRecordOutsideWrapper
                 && (objects.isInArray() || findsLast)
                 && !objects.isInWrapper()
@@ -273,28 +273,28 @@ public final class JsonReader extends DataReader {
     }
 
     /** Returns the failed record of a piece that was read. An object keeps its fields. */
-    private DataRecord unusable(String wrong) throws IOException {
+    private DataRecord unusable(Problem problem) throws IOException {
         try {
             String body = strict.decode(window.bytes(), window.start(), objects.end(), 0);
             String line = JsonObject.onOneLine(body);
             fields.parse(line);
             return records.failed(
-                    wrong, null, new JsonObject(line, "", 0, 0, "", excerpts.take(body, false), Optional.empty()));
+                    problem, null, new JsonObject(line, "", 0, 0, "", excerpts.take(body, false), Optional.empty()));
         } catch (MalformedDataException e) {
-            return broken(wrong, null);
+            return broken(problem, null);
         }
     }
 
-    private DataRecord broken(String wrong, @Nullable String id) throws IOException {
+    private DataRecord broken(Problem problem, @Nullable String id) throws IOException {
         JsonExcerpt excerpt = excerpts.take("", false);
         return records.failed(
-                wrong,
+                problem,
                 id,
                 new BrokenJson(
                         excerpt,
                         window.raw(window.start(), objects.end()),
                         objects.isComplete(),
-                        IoMessages.leavesRestUnread(wrong)));
+                        problem.leavesRestUnread()));
     }
 
     @Override

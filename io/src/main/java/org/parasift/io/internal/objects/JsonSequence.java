@@ -5,12 +5,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.ByteWindow;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Notices;
 
 /*
@@ -47,7 +48,7 @@ public final class JsonSequence {
     private int size;
     private long lineFeeds;
     private boolean isInArray;
-    private String problem = "";
+    private @Nullable Problem problem;
     private String head = "";
 
     /** Creates the sequence of a file, given the text that precedes it. */
@@ -74,7 +75,7 @@ public final class JsonSequence {
         size = 0;
         objectSize = 0;
         lineFeeds = 0;
-        problem = "";
+        problem = null;
         head = "";
         isInArray = true;
         if (nextInWrapper()) {
@@ -207,14 +208,16 @@ public final class JsonSequence {
             // In [{…},{…} the input ends between elements.
             if (!cursor.passBetween()) {
                 pieceLine = cursor.line();
-                problem = "the file ends inside an array, so it may be cut off" + IoMessages.REST_UNREAD;
+                problem = Problem.of("the file ends inside an array, so it may be cut off")
+                        .endingFile();
                 return;
             }
             pieceLine = cursor.line();
             // In {…}␊[{…},␊{…}␊{…} Jackson fails in the last line, which is an intact record.
             if (arrayFollowsLines && cursor.followsLineFeed() && cursor.startsWith("{")) {
                 pieceLine = arrayLine;
-                problem = "an unclosed array among JSON Lines, so the line may be cut off" + IoMessages.LINE_UNREAD;
+                problem = Problem.of("an unclosed array among JSON Lines, so the line may be cut off")
+                        .endingLine();
                 return;
             }
         }
@@ -224,7 +227,7 @@ public final class JsonSequence {
             takeRest(error, stalled);
         } else {
             takeLine();
-            problem = error + IoMessages.LINE_UNREAD;
+            problem = Problem.of(error).endingLine();
         }
     }
 
@@ -253,7 +256,7 @@ public final class JsonSequence {
             size = window.size();
             objectSize = size;
         }
-        problem = error + IoMessages.REST_UNREAD;
+        problem = Problem.of(error).endingFile();
         ended = true;
     }
 
@@ -288,9 +291,9 @@ public final class JsonSequence {
         lineFeeds = 0;
     }
 
-    /** Returns why the piece cannot be parsed, or an empty string. */
-    public String problem() {
-        return problem;
+    /** Returns why the piece cannot be parsed. */
+    public Optional<Problem> problem() {
+        return Optional.ofNullable(problem);
     }
 
     /** Returns the beginning of an oversized piece, or an empty string. */

@@ -10,9 +10,11 @@ import java.util.Set;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.JsonFields;
-import org.parasift.io.internal.field.JsonFields.Problem;
+import org.parasift.io.internal.field.JsonFields.Gap;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.TextField;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.ByteWindow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -58,7 +60,7 @@ final class JsonWrappers {
     /** Returns whether an object has no text of its own, so that it may hold records. */
     boolean mayBeWrapper(String line, JsonFields.Found found) {
         return found.text() == null
-                ? found.has(Problem.ABSENT) || (found.has(Problem.ERROR_RESPONSE) && isIncidental(line, found, ""))
+                ? found.has(Gap.ABSENT) || (found.has(Gap.ERROR_RESPONSE) && isIncidental(line, found, ""))
                 : isIncidental(line, found, found.text());
     }
 
@@ -146,13 +148,14 @@ final class JsonWrappers {
             String own = Objects.requireNonNullElse(found.text(), "");
             nesting.others(object, fields.path(object)).stream()
                     .filter(other -> !nesting.isExcerpt(other, own))
-                    .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));
+                    .forEach(other ->
+                            notices.skip("a text nested in another record", Phrase.see(Setting.TEXT_FIELD), where()));
         }
     }
 
     private void reportUnread(String member) {
         String place = where() + " " + MalformedDataException.quote(member);
-        notices.skip("a text in an unrecognized field", "; see --text-field", place);
+        notices.skip("a text in an unrecognized field", Phrase.see(Setting.TEXT_FIELD), place);
     }
 
     private String where() {

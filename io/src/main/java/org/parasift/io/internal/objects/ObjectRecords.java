@@ -7,10 +7,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.JsonFields;
-import org.parasift.io.internal.field.JsonFields.Problem;
+import org.parasift.io.internal.field.JsonFields.Gap;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.WrittenText;
 import org.parasift.io.internal.json.JsonSyntax;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.ArticleFields;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonExcerpt;
@@ -75,8 +76,13 @@ final class ObjectRecords {
         String text = Objects.requireNonNullElse(found.text(), "");
         JsonObject object = new JsonObject(line, text, found.start(), found.end(), keyMember, excerpt, row);
         if (found.text() == null) {
-            return labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))
-                    ? new DataRecord(objects.line(), number(row.isPresent(), false), fields.others(found), "", object)
+            return labelled && (found.has(Gap.ABSENT) || found.has(Gap.NULL))
+                    ? new DataRecord(
+                            objects.line(),
+                            number(row.isPresent(), false),
+                            fields.others(found),
+                            Optional.empty(),
+                            object)
                     : failed(fields.failure(found), id, object);
         }
 
@@ -90,7 +96,7 @@ final class ObjectRecords {
         }
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         fields.check(found, values, objects.line());
-        return new DataRecord(objects.line(), number(row.isPresent(), true), values, "", object);
+        return new DataRecord(objects.line(), number(row.isPresent(), true), values, Optional.empty(), object);
     }
 
     /** Returns the key of a record in its wrapper, unless it only numbers the records. */
@@ -111,11 +117,11 @@ final class ObjectRecords {
     }
 
     /** Creates the record of a piece that cannot be used. */
-    DataRecord failed(String wrong, @Nullable String id, JsonRecord source) {
+    DataRecord failed(Problem problem, @Nullable String id, JsonRecord source) {
         Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
         boolean isInTable =
                 source instanceof JsonObject object && object.tableRow().isPresent();
-        return new DataRecord(objects.line(), number(isInTable, false), values, wrong, source);
+        return new DataRecord(objects.line(), number(isInTable, false), values, Optional.of(problem), source);
     }
 
     /**

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.ArticleRows;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
@@ -105,10 +106,10 @@ final class ContextBuffer {
                     .toList();
             join(rows.article(), inFileOrder.get(0), paragraphs);
         } catch (MalformedDataException e) {
-            String reason = file + ":" + e.line() + ": " + e.getMessage();
+            Problem problem = e.problem().at(file, e.line());
             for (Slot slot : inFileOrder) {
                 if (slot.document instanceof InputDocument.Text row) {
-                    slot.document = row.failed(reason);
+                    slot.document = row.failed(problem);
                 }
             }
         }

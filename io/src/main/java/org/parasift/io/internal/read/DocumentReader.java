@@ -15,6 +15,7 @@ import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -112,7 +113,7 @@ public abstract class DocumentReader implements Closeable {
     static byte[] readAll(InputStream in, ReadSettings options) throws IOException {
         byte[] bytes = in.readNBytes((int) Math.min(Integer.MAX_VALUE - 8, options.largestRecord() + 1));
         if (bytes.length > options.largestRecord()) {
-            throw new IOException(RecordOptions.tooLarge(options.largestRecord()));
+            throw new ProblemException(RecordOptions.tooLarge(options.largestRecord()));
         }
         return bytes;
     }

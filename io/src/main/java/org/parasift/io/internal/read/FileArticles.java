@@ -26,6 +26,10 @@ import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.io.internal.press.article.PressArticle;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -65,7 +69,7 @@ final class FileArticles extends DocumentReader {
             } catch (OutOfMemoryError e) {
                 // This file's memory is collectable by now, and the others may need less.
                 documents.clear();
-                throw new IOException("out of memory (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)");
+                throw new ProblemException(Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP));
             }
         }
         return documents.poll();
@@ -146,14 +150,14 @@ final class FileArticles extends DocumentReader {
             try {
                 addMessage(id, message);
             } catch (MalformedDataException e) {
-                documents.add(new InputDocument.Failed(id, InputFiles.shown(name) + ": " + e.getMessage()));
+                documents.add(new InputDocument.Failed(id, e.problem().at(InputFiles.shown(name))));
             }
         }
     }
 
     private void addMessage(String id, MimeMessage message) {
-        if (!message.error().isEmpty()) {
-            throw new MalformedDataException(0, message.error());
+        if (message.error().isPresent()) {
+            throw new MalformedDataException(0, message.error().get());
         }
         String text = text(message.source());
         if (message.isPage()) {
@@ -181,7 +185,7 @@ final class FileArticles extends DocumentReader {
         if (!articles.isEmpty()) {
             articles.forEach(this::addExported);
         } else if (PressExports.isResultList(paragraphs)) {
-            notices.skip("a list of search results", "", InputFiles.shown(name));
+            notices.skip("a list of search results", InputFiles.shown(name));
         } else {
             // The suffix tells it from a copy that was saved as text.
             add(fileId.wholeOr(InputFiles.fileName(name)), WordParagraph.join(paragraphs), origin(format));
@@ -223,7 +227,8 @@ final class FileArticles extends DocumentReader {
             Origin origin = new Origin(name, "", format, mark, encoding);
             String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
-                warn("HTML converted to text (--from text keeps it)");
+                Phrase remedy = Setting.INPUT_FORMAT.with("text").plus(" keeps it");
+                notices.add(Problem.of("HTML converted to text").withRemedy(remedy), InputFiles.shown(name));
             }
             if (!plain.equals(piece) || !articles.isEmpty()) {
                 Map<String, String> columns = articles.isEmpty()
@@ -272,11 +277,11 @@ final class FileArticles extends DocumentReader {
     private void add(String id, String text, Origin origin) {
         boolean isBlank = ParagraphSplitter.trim(text).isEmpty();
         if (isBlank && isListed && FolderFiles.isWord(name)) {
-            notices.skip("an empty Word file", "", InputFiles.shown(name));
+            notices.skip("an empty Word file", InputFiles.shown(name));
         } else if (isBlank && options.emptyRows() && mayBeBlank(id, origin)) {
             documents.add(new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin));
         } else if (isBlank && isListed && mayBeBlank(id, origin)) {
-            notices.skip("a blank text", "", InputFiles.shown(name));
+            notices.skip("a blank text", InputFiles.shown(name));
         } else {
             documents.add(InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
         }

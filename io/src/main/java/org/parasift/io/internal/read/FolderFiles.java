@@ -27,6 +27,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.stream.UnsupportedFormat;
 import org.parasift.io.internal.word.WordFile;
@@ -36,7 +37,7 @@ import org.parasift.io.internal.word.WordFile;
  * skipped, except for the files in which a run keeps its own state, and for its outputs.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
-    private static final String BY_NAME = "; pass such files by name to read them";
+    private static final Phrase BY_NAME = Phrase.of("pass such files by name to read them");
     private static final String OFFICE_LOCK_PREFIX = "~$";
     private static final Pattern OFFICE_SUFFIX = Pattern.compile("(?i)\\.((doc|dot|xls|xlt|ppt)[xmb]?|rtf)$");
 
@@ -151,8 +152,8 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     /** Reports a file that was skipped because of its suffix, or because it is a pipe or device. */
     public static void reportOtherType(String file, Notices notices) {
-        String hint = UnsupportedFormat.conversion(file)
-                .map(conversion -> "; it is " + conversion)
+        Phrase hint = UnsupportedFormat.conversion(file)
+                .map(conversion -> Phrase.of("it is " + conversion))
                 .orElse(BY_NAME);
         notices.skip("a file of another type", hint, file);
     }
@@ -169,7 +170,9 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 .distinct()
                 .sorted()
                 .forEach(leftover -> notices.skip(
-                        "a leftover of a Spark or Hadoop job", "; pass it by name to read it", leftover.toString()));
+                        "a leftover of a Spark or Hadoop job",
+                        Phrase.of("pass it by name to read it"),
+                        leftover.toString()));
         files.removeIf(file -> leftovers.containing(file).isPresent());
         others.removeIf(file -> leftovers.containing(file).isPresent());
         ignored.removeIf(entry -> leftovers

@@ -14,6 +14,8 @@ import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.EncodedInput;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.UnsupportedFormat;
@@ -204,7 +206,10 @@ final class FormatDetector {
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty()
                 && headers(start, options).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
-            throw new MalformedDataException(0, "a file that may be a table", "a text; see --from csv and --from text");
+            throw new MalformedDataException(
+                    0,
+                    Problem.of("a file that may be a table", "a text")
+                            .see(Setting.INPUT_FORMAT.with("csv"), Setting.INPUT_FORMAT.with("text")));
         }
         return known;
     }

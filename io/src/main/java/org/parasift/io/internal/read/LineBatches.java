@@ -17,6 +17,7 @@ import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.ReadProgress;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.EncodedInput;
 import org.parasift.io.internal.stream.IoMessages;
@@ -67,7 +68,7 @@ public final class LineBatches implements Closeable {
      */
     @SuppressWarnings("ArrayRecordComponent") // batches are not compared
     public record Batch(
-            String name, long line, byte[] bytes, Optional<String> failure, long largest, Optional<Charset> charset) {}
+            String name, long line, byte[] bytes, Optional<Problem> failure, long largest, Optional<Charset> charset) {}
 
     /** Reads the lines of an open stream. */
     static LineBatches over(InputStream open, String name, ReadSettings options) throws IOException {
@@ -91,17 +92,17 @@ public final class LineBatches implements Closeable {
             } catch (IOException e) {
                 held = 0;
                 in = null;
-                return failed(0, IoMessages.of(InputFiles.shown(name), e));
+                return failed(0, IoMessages.problemIn(InputFiles.shown(name), e));
             }
         }
     }
 
-    private Batch failed(long number, String reason) {
+    private Batch failed(long number, Problem problem) {
         return new Batch(
                 InputFiles.shown(name),
                 number,
                 new byte[0],
-                Optional.of(reason),
+                Optional.of(problem),
                 options.largestRecord(),
                 Optional.empty());
     }
@@ -146,10 +147,9 @@ public final class LineBatches implements Closeable {
             if (blankLines > MAX_BLANK_LINES) {
                 in = null;
                 open.close();
-                String place = InputFiles.shown(name) + ":" + (line + 1);
-                return failed(
-                        line + 1,
-                        place + ": more than " + MAX_BLANK_LINES + " blank lines in a row" + IoMessages.REST_UNREAD);
+                Problem problem = Problem.of("more than " + MAX_BLANK_LINES + " blank lines in a row")
+                        .endingFile();
+                return failed(line + 1, problem.at(InputFiles.shown(name), line + 1));
             }
             boolean ended = fill(open);
             long first = line + 1;
@@ -228,8 +228,7 @@ public final class LineBatches implements Closeable {
         int next = Math.min(held, end + 1);
         System.arraycopy(buffer, next, buffer, 0, held - next);
         held -= next;
-        return failed(
-                line, InputFiles.shown(name) + ":" + line + ": " + RecordOptions.tooLarge(options.largestRecord()));
+        return failed(line, RecordOptions.tooLarge(options.largestRecord()).at(InputFiles.shown(name), line));
     }
 
     private EncodedInput openNext() throws IOException {

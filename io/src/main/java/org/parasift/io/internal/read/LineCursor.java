@@ -3,6 +3,7 @@ package org.parasift.io.internal.read;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
@@ -71,8 +72,8 @@ public final class LineCursor {
     /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large or not text. */
     public String text() {
         if (end - start > batch.largest()) {
-            String found = "a record of more than " + batch.largest() + " bytes";
-            throw new InvalidInputException(batch.name(), line, found, "less; see --largest-record");
+            throw InputFiles.invalid(
+                    batch.name(), new MalformedDataException(line, RecordOptions.tooLarge(batch.largest())));
         }
         String decoded;
         if (plain) {

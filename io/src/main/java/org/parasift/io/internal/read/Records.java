@@ -24,6 +24,8 @@ import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.Partition;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.ArticleNames;
 import org.parasift.io.internal.record.ArticleRows;
 import org.parasift.io.internal.record.DataReader;
@@ -152,12 +154,12 @@ final class Records extends DocumentReader {
         try {
             return reader.next();
         } catch (MalformedDataException e) {
-            if (!IoMessages.leavesRestUnread(String.valueOf(e.getMessage()))) {
+            if (!e.problem().leavesRestUnread()) {
                 throw e;
             }
             damage = e;
         } catch (DamagedException e) {
-            damage = new MalformedDataException(0, e.getMessage() + IoMessages.REST_UNREAD);
+            damage = new MalformedDataException(0, IoMessages.problemOf(e).endingFile());
         }
         return null;
     }
@@ -178,9 +180,10 @@ final class Records extends DocumentReader {
         Origin origin = own.isBlank() ? source : identified(source, own, byNumber);
         String id = own.isBlank() ? byNumber : origin.qualifiedIdOr(own);
         String where = reader.place(record.line());
-        if (!record.wrong().isEmpty()) {
-            String named = own.isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
-            return new InputDocument.Failed(id, where + ": " + record.wrong() + named, origin);
+        if (record.problem().isPresent()) {
+            Problem problem = record.problem().get().at(where);
+            return new InputDocument.Failed(
+                    id, own.isBlank() ? problem : problem.and("its id is " + Quoting.quote(id)), origin);
         }
 
         String text = record.text(Field.TEXT);
@@ -197,7 +200,7 @@ final class Records extends DocumentReader {
                 .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
         InputDocument document = InputDocument.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof InputDocument.Failed failure
-                ? new InputDocument.Failed(id, failure.reason(), origin)
+                ? new InputDocument.Failed(id, failure.problem(), origin)
                 : document;
     }
 
@@ -222,16 +225,18 @@ final class Records extends DocumentReader {
                     indices.put(row, paragraphs.size());
                     paragraphs.add(text);
                 } else if (!options.emptyRows()) {
-                    notices.skip("a paragraph without text", "", where(row.line()));
+                    notices.skip("a paragraph without text", where(row.line()));
                 }
             }
         } catch (MalformedDataException e) {
-            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), origin(empty, own, indices));
+            return new InputDocument.Failed(id, e.problem().at(where(e.line())), origin(empty, own, indices));
         }
         Origin origin = origin(empty, own, indices);
         return paragraphs.isEmpty() && !options.emptyRows()
                 ? new InputDocument.Failed(
-                        id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", origin)
+                        id,
+                        Problem.of("no paragraph", "a text that is not blank").at(where(rows.line())),
+                        origin)
                 : new InputDocument.Text(id, Article.of(id, paragraphs), origin);
     }
 

@@ -40,7 +40,7 @@ public record RowInContext(InputDocument.Text row, InputDocument.Text article, i
                 ? failure
                 : new InputDocument.Failed(
                         failure.id(),
-                        failure.reason(),
+                        failure.problem(),
                         origin.withRecord(origin.records().get(1)));
     }
 

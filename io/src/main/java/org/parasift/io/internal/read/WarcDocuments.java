@@ -17,7 +17,9 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Charsets;
+import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
@@ -63,7 +65,7 @@ final class WarcDocuments extends DocumentReader {
             Origin origin = originOf(failure.id());
             next = new InputDocument.Failed(
                     origin.qualifiedIdOr(failure.id()),
-                    failure.reason(),
+                    failure.problem(),
                     origin.qualifiedId().map(Origin.NONE::withQualifiedId).orElse(Origin.NONE));
         }
         count++;
@@ -85,13 +87,14 @@ final class WarcDocuments extends DocumentReader {
                 return open.isEmpty() ? null : unfinished();
             }
             if (records.isDamaged()) {
-                return failed(address(record), record.wrong());
+                return failed(address(record), record.problem().orElseThrow());
             }
             if (address(record).startsWith("metadata:") || isOversizedMedia(record)) {
                 continue;
             }
-            Optional<InputDocument> document =
-                    record.wrong().isEmpty() ? document(record) : Optional.of(failed(address(record), record.wrong()));
+            Optional<InputDocument> document = record.problem().isEmpty()
+                    ? document(record)
+                    : Optional.of(failed(address(record), record.problem().get()));
             if (document.isPresent()) {
                 if (document.get() instanceof InputDocument.Text && record.isTruncated()) {
                     notices.add("a page cut off by the crawler; the remaining part was read", address(record));
@@ -103,7 +106,7 @@ final class WarcDocuments extends DocumentReader {
     }
 
     private static boolean isOversizedMedia(WarcRecords.Entry record) {
-        if (record.wrong().isEmpty()) {
+        if (record.problem().isEmpty()) {
             return false;
         }
         try {
@@ -122,7 +125,7 @@ final class WarcDocuments extends DocumentReader {
         Segments page = eldest.next();
         eldest.remove();
         held -= page.size();
-        return failed(address(page.first), "a segmented page without its last segment");
+        return failed(address(page.first), Problem.of("a segmented page without its last segment"));
     }
 
     private String address(WarcRecords.Entry record) {
@@ -130,8 +133,8 @@ final class WarcDocuments extends DocumentReader {
         return address.isEmpty() ? InputFiles.id(name) : address;
     }
 
-    private InputDocument failed(String id, String reason) {
-        return new InputDocument.Failed(id, InputFiles.shown(name) + ": " + id + ": " + reason);
+    private InputDocument failed(String id, Problem problem) {
+        return new InputDocument.Failed(id, problem.at(id).at(InputFiles.shown(name)));
     }
 
     private Optional<InputDocument> document(WarcRecords.Entry record) {
@@ -154,7 +157,7 @@ final class WarcDocuments extends DocumentReader {
         boolean whole = record.field("WARC-Segment-Total-Length").equals(String.valueOf(segments.block.size()));
         return whole
                 ? document(segments.first, segments.block.toByteArray())
-                : Optional.of(failed(address(segments.first), "a segmented page with a missing segment"));
+                : Optional.of(failed(address(segments.first), Problem.of("a segmented page with a missing segment")));
     }
 
     private Optional<InputDocument> document(WarcRecords.Entry record, byte[] block) {
@@ -170,9 +173,9 @@ final class WarcDocuments extends DocumentReader {
                 default -> Optional.empty();
             };
         } catch (InvalidInputException e) {
-            return Optional.of(new InputDocument.Failed(id, String.valueOf(e.getMessage())));
+            return Optional.of(new InputDocument.Failed(id, IoMessages.problemOf(e)));
         } catch (IOException | MalformedDataException e) {
-            return Optional.of(failed(id, String.valueOf(e.getMessage())));
+            return Optional.of(failed(id, IoMessages.problemOf(e)));
         }
     }
 

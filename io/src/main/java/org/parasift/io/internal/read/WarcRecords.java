@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.io.IOUtils;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.netpreserve.jwarc.MessageHeaders;
 import org.netpreserve.jwarc.WarcParser;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.BulkFilter;
 import org.parasift.io.internal.stream.DamagedException;
 import org.parasift.io.internal.stream.IoMessages;
@@ -53,9 +55,9 @@ final class WarcRecords {
     /** Damage that was found after an intact record and is reported next, or an empty string. */
     private String pending = "";
 
-    /** A record's header and block, which must not be modified. {@code wrong} is empty unless the record is unusable. */
+    /** A record's header and block, which must not be modified. A record with a problem is unusable. */
     @SuppressWarnings("ArrayRecordComponent") // entries are not compared
-    record Entry(MessageHeaders header, byte[] block, String wrong) {
+    record Entry(MessageHeaders header, byte[] block, Optional<Problem> problem) {
         /** Returns the first header field with this case-insensitive name, or an empty string. */
         String field(String name) {
             return header.first(name).orElse("");
@@ -98,7 +100,7 @@ final class WarcRecords {
             return null;
         }
         if (!pending.isEmpty()) {
-            return end(NO_HEADER, pending + IoMessages.REST_UNREAD);
+            return end(NO_HEADER, Problem.of(pending).endingFile());
         }
         MessageHeaders header = NO_HEADER;
         try {
@@ -109,13 +111,13 @@ final class WarcRecords {
             long start = in.getCount();
             WarcParser parser = readHeader();
             if (!parser.isFinished()) {
-                return end(parser.headers(), NO_RECORD + start + IoMessages.REST_UNREAD);
+                return end(parser.headers(), Problem.of(NO_RECORD + start).endingFile());
             }
             boolean isArc = parser.version().getProtocol().equals("ARC");
             header = isArc ? withUtf8Address(parser.headers()) : parser.headers();
             return entry(header, isArc, start);
         } catch (DamagedException e) {
-            return end(header, e.getMessage() + IoMessages.REST_UNREAD);
+            return end(header, IoMessages.problemOf(e).endingFile());
         }
     }
 
@@ -164,7 +166,8 @@ final class WarcRecords {
     private Entry entry(MessageHeaders header, boolean isArc, long start) throws IOException {
         String promised = header.first("Content-Length").orElse("");
         if (!promised.matches("\\d{1,18}")) {
-            return end(header, "no length (found '" + promised + "')" + IoMessages.REST_UNREAD);
+            return end(
+                    header, Problem.of("no length (found '" + promised + "')").endingFile());
         }
         long length = Long.parseLong(promised);
         boolean oversized = length > largest;
@@ -172,14 +175,14 @@ final class WarcRecords {
         byte[] block = in.readNBytes((int) (oversized ? Math.min(length, BUFFER) : length));
         long found = block.length + IOUtils.skip(in, length - block.length);
         if (found < length) {
-            return end(header, "cut off (" + found + " of " + length + " promised bytes)");
+            return end(header, Problem.of("cut off (" + found + " of " + length + " promised bytes)"));
         }
         if (!isAtRecordEnd(isArc, start, block)) {
             String cause = "a wrong length or a damaged next record (no record begins after the " + length
                     + " promised bytes)";
-            return end(header, cause + IoMessages.REST_UNREAD);
+            return end(header, Problem.of(cause).endingFile());
         }
-        return new Entry(header, block, oversized ? RecordOptions.tooLarge(largest) : "");
+        return new Entry(header, block, oversized ? Optional.of(RecordOptions.tooLarge(largest)) : Optional.empty());
     }
 
     /**
@@ -213,9 +216,9 @@ final class WarcRecords {
         }
     }
 
-    private Entry end(MessageHeaders header, String reason) {
+    private Entry end(MessageHeaders header, Problem problem) {
         damaged = true;
-        return new Entry(header, new byte[0], reason);
+        return new Entry(header, new byte[0], Optional.of(problem));
     }
 
     /** Skips the padding between records, and counts its line ends. */

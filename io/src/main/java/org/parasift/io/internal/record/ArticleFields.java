@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
@@ -123,7 +126,7 @@ public final class ArticleFields {
         // A blank or broken row may lack the number that the other rows have.
         boolean isUsable = fileNames.containsKey(Field.PARAGRAPH)
                 ? record.value(Field.PARAGRAPH).isPresent()
-                : record.wrong().isEmpty();
+                : record.problem().isEmpty();
         if (state == State.UNKNOWN && isUsable) {
             names.putAll(fileNames);
             enter(begin(record));
@@ -253,11 +256,13 @@ public final class ArticleFields {
         String found = values.example.isEmpty()
                 ? "rows with and without a value in " + column
                 : "rows that share a value in " + column + ", such as " + quote(values.example);
-        MalformedDataException refusal = new MalformedDataException(
-                values.exampleLine,
-                found + ", may be paragraphs of one article or separate texts",
-                option(values.conflict.filter(_ -> !isId).orElse(name(field)))
-                        + " to join them, or --article-column \"\" to keep them separate");
+        Phrase choice = option(values.conflict.filter(_ -> !isId).orElse(name(field)))
+                .plus(" to join them, or ")
+                .plus(Setting.ARTICLE_COLUMN.naming(""))
+                .plus(" to keep them separate");
+        Problem problem = Problem.of(found + ", may be paragraphs of one article or separate texts")
+                .withRemedy(Phrase.of("use ").plus(choice));
+        MalformedDataException refusal = new MalformedDataException(values.exampleLine, problem);
         boolean isUnclear = isId && mayBeParagraphs && hasMostly(shortLines) && isUnclearWhichRows();
         return Optional.of(new Ambiguity(field, name(field), mayBeParagraphs, isUnclear, refusal));
     }
@@ -269,20 +274,20 @@ public final class ArticleFields {
     }
 
     /** Returns the options that join the rows with the same value in a column. */
-    private String option(String column) {
+    private Phrase option(String column) {
         // For labelled data, the default name is a request only if the numbers are ignored.
         boolean needsOrder = column.equals(Field.ARTICLE.usual())
                 && names.containsKey(Field.PARAGRAPH)
                 && (isLabelled || !isNumbered);
-        return "--article-column " + quote(column) + (needsOrder ? " --paragraph-column \"\"" : "");
+        Phrase article = Setting.ARTICLE_COLUMN.naming(column);
+        return needsOrder ? Phrase.together(List.of(article, Setting.PARAGRAPH_COLUMN.naming(""))) : article;
     }
 
     private void warn(String cause, String place) {
         String column = name(Field.ARTICLE);
-        notices.add(
-                "rows that share a value in " + quote(column) + " but " + cause + " are not joined (" + option(column)
-                        + " joins them)",
-                place);
+        Problem problem =
+                Problem.of("rows that share a value in " + quote(column) + " but " + cause + " are not joined");
+        notices.add(problem.withRemedy(option(column).plus(" joins them")), place);
     }
 
     /** Changes the state, and reports the alternative names that it makes final. */

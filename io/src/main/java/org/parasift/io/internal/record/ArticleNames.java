@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * Assigns each paragraph row to an article, so that exactly the rows to be joined have the same name. A further article with the same name in
@@ -52,10 +55,14 @@ public final class ArticleNames {
         Article article = articles.getOrDefault(latest, new Article("", page));
         Optional<String> conflict = article.page.conflictWith(page);
         Key earlier = new Key(latest.name, page);
-        String wrong = row.wrong();
+        Optional<Problem> problem = row.problem();
         if (conflict.isPresent() && isAdjacent && follows && !articles.containsKey(earlier)) {
-            wrong = "paragraph " + number + " of article " + quote(name) + " has another " + quote(conflict.get())
-                    + " than the one before (expected the same; name the article column with --article-column to join them)";
+            String found = "paragraph " + number + " of article " + quote(name) + " has another "
+                    + quote(conflict.get()) + " than the one before";
+            Phrase remedy = Phrase.of("name the article column with ")
+                    .plus(Setting.ARTICLE_COLUMN)
+                    .plus(" to join them");
+            problem = Optional.of(Problem.of(found, "the same").withRemedy(remedy));
         } else if (conflict.isPresent() || (mustBeAdjacent && !isAdjacent && articles.containsKey(latest))) {
             articles.put(new Key(latest.name, article.page), article);
             Article next = new Article("#row" + row.number(), page);
@@ -77,7 +84,7 @@ public final class ArticleNames {
         if (!isNumbered) {
             values.put(Field.PARAGRAPH, ArticleRows.NEXT);
         }
-        return new DataRecord(row.line(), row.number(), values, wrong, row.source());
+        return new DataRecord(row.line(), row.number(), values, problem, row.source());
     }
 
     /** Returns the name that an article has in its file. */

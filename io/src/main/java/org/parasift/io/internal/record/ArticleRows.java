@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -141,8 +143,8 @@ public final class ArticleRows {
     }
 
     private @Nullable MalformedDataException wrong(DataRecord row, int number, long together) {
-        if (!row.wrong().isEmpty()) {
-            return new MalformedDataException(row.line(), row.wrong());
+        if (row.problem().isPresent()) {
+            return new MalformedDataException(row.line(), row.problem().get());
         }
         if (together - OVERHEAD > largest) {
             return new MalformedDataException(row.line(), RecordOptions.tooLarge(largest));
@@ -152,7 +154,7 @@ public final class ArticleRows {
             return null;
         }
         String found = "paragraph " + quote(row.text(Field.PARAGRAPH));
-        return new MalformedDataException(row.line(), found, "its number, counted from 0; see --paragraph-column");
+        return misnumbered(row, found, "its number, counted from 0");
     }
 
     /**
@@ -213,10 +215,14 @@ public final class ArticleRows {
         if (paragraph.number < due) {
             String expected = "each paragraph once; first in line "
                     + rows.paragraphs.get(index - 1).row.line();
-            return new MalformedDataException(
-                    paragraph.row.line(), found + " a second time", expected + "; see --paragraph-column");
+            return misnumbered(paragraph.row, found + " a second time", expected);
         }
         String expected = "paragraph " + due + " before it: numbers from " + start + " without gaps";
-        return new MalformedDataException(paragraph.row.line(), found, expected + "; see --paragraph-column");
+        return misnumbered(paragraph.row, found, expected);
+    }
+
+    private static MalformedDataException misnumbered(DataRecord row, String found, String expected) {
+        return new MalformedDataException(
+                row.line(), Problem.of(found, expected).see(Setting.PARAGRAPH_COLUMN));
     }
 }

@@ -97,7 +97,7 @@ public abstract class DataReader implements Closeable {
         try {
             return decoder.decode(window.bytes(), window.start(), end, offset);
         } catch (MalformedDataException e) {
-            throw new MalformedDataException(line + e.line() - 1, String.valueOf(e.getMessage()));
+            throw new MalformedDataException(line + e.line() - 1, e.problem());
         }
     }
 
@@ -165,6 +165,6 @@ public abstract class DataReader implements Closeable {
     /** Creates the record of a table row that has no values. */
     protected static DataRecord blankRow(TableRow.Header header, long number, long line) {
         TableRow row = new TableRow(header, Collections.nCopies(header.names().size(), ""), List.of());
-        return new DataRecord(line, number, Map.of(Field.TEXT, ""), "", row);
+        return new DataRecord(line, number, Map.of(Field.TEXT, ""), Optional.empty(), row);
     }
 }

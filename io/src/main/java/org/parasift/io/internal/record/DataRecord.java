@@ -3,6 +3,7 @@ package org.parasift.io.internal.record;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.Problem;
 
 /**
  * What every reader returns: a record, and the values of the fields that were chosen in it.
@@ -10,19 +11,20 @@ import org.parasift.io.internal.field.Field;
  * @param line the line where it starts, counted from 1
  * @param number its row, array element or line number, counted from 1
  * @param values the requested fields that it has
- * @param wrong the reason why it cannot be used, or an empty string
+ * @param problem the reason why it cannot be used
  * @param source all its fields; empty if the format has no others
  */
 public record DataRecord(
-        long line, long number, Map<Field, String> values, String wrong, Optional<SourceRecord> source) {
+        long line, long number, Map<Field, String> values, Optional<Problem> problem, Optional<SourceRecord> source) {
     /** Creates a record that has only the requested fields. */
-    public DataRecord(long line, long number, Map<Field, String> values, String wrong) {
-        this(line, number, values, wrong, Optional.empty());
+    public DataRecord(long line, long number, Map<Field, String> values, Optional<Problem> problem) {
+        this(line, number, values, problem, Optional.empty());
     }
 
     /** Creates a record with all its fields. */
-    public DataRecord(long line, long number, Map<Field, String> values, String wrong, SourceRecord source) {
-        this(line, number, values, wrong, Optional.of(source));
+    public DataRecord(
+            long line, long number, Map<Field, String> values, Optional<Problem> problem, SourceRecord source) {
+        this(line, number, values, problem, Optional.of(source));
     }
 
     /** Returns a field's value, or empty if the record lacks it. */

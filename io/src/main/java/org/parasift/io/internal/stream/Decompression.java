@@ -22,6 +22,11 @@ import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.brotli.dec.BrotliInputStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.CommandLineWording;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
@@ -49,6 +54,14 @@ public final class Decompression {
     private static final List<String> SUFFIXES = List.of(".gz", ".zst", ".xz", ".br");
 
     private Decompression() {}
+
+    /** Returns the error for data that decompresses to more than a limit, such as {@code 100 bytes}. */
+    public static IOException bomb(String limit) {
+        Phrase remedy =
+                Phrase.clauses("; ", Phrase.of("possible decompression bomb"), Phrase.see(Setting.LARGEST_RATIO));
+        return new ProblemException(
+                Problem.of("decompresses to more than " + limit).withRemedy(remedy));
+    }
 
     /** Removes the suffix of a supported compression format from a file name. */
     public static String withoutSuffix(String name) {
@@ -201,8 +214,7 @@ public final class Decompression {
             }
             unpacked += Math.max(0, read);
             if (unpacked > HARMLESS && unpacked / largestRatio > packed.getCount()) {
-                throw new IOException("decompresses to more than " + largestRatio
-                        + " times its size (possible decompression bomb; see --largest-ratio)");
+                throw bomb(largestRatio + " times its size");
             }
             return read;
         }
@@ -216,11 +228,10 @@ public final class Decompression {
                         "unsupported zstd window over 128 MB (decompress the file with zstd -d --long=31)", trouble);
             }
             if (trouble instanceof MemoryLimitException xz) {
-                return new IOException(
-                        "an xz dictionary of " + xz.getMemoryNeeded() / 1024 + " MB, more than half the heap"
-                                + " (decompress the file with xz -d, or increase the heap size, as in"
-                                + " PARASIFT_JAVA_OPTS=-Xmx8g)",
-                        trouble);
+                Phrase remedy =
+                        Phrase.clauses(", or ", Phrase.of("decompress the file with xz -d"), Setting.LARGER_HEAP);
+                String cause = "an xz dictionary of " + xz.getMemoryNeeded() / 1024 + " MB, more than half the heap";
+                return new ProblemException(Problem.of(cause).withRemedy(remedy), CommandLineWording.OPTIONS, trouble);
             }
             boolean truncated = trouble instanceof EOFException || Zstandard.isTruncation(trouble);
             String what = truncated ? "truncated" : "damaged";

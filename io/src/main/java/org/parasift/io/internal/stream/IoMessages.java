@@ -7,15 +7,14 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** Formats I/O errors for users. */
 public final class IoMessages {
-    /** Follows the cause of damage to a file's own structure. */
-    public static final String REST_UNREAD = "; the rest of the file was not read";
-
-    /** Follows the cause of damage to an array on one line, which is often the whole file. */
-    public static final String LINE_UNREAD = "; the rest of the line was not read";
 
     private static final Pattern ADDRESS = Pattern.compile("(?i)https?:/");
 
@@ -28,35 +27,51 @@ public final class IoMessages {
 
     private IoMessages() {}
 
-    /** Returns whether the reason of a failure says that an unknown number of records after it were not read. */
-    public static boolean leavesRestUnread(String reason) {
-        return reason.contains(REST_UNREAD) || reason.contains(LINE_UNREAD);
+    /** Returns the problem that an exception reports. Its cause is the class name if there is no message. */
+    public static Problem problemOf(Throwable failure) {
+        return switch (failure) {
+            case MalformedDataException malformed -> malformed.problem();
+            case ProblemException refusal -> refusal.problem();
+            case RuntimeException worded
+            when worded.getCause() instanceof MalformedDataException located
+                    && !located.problem().place().isEmpty() -> located.problem();
+            default -> Problem.of(Objects.requireNonNullElseGet(failure.getMessage(), failure::toString));
+        };
     }
 
     /** Describes an error in one line that starts with the file name. */
     public static String of(String file, IOException e) {
-        if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
-            if (ADDRESS.matcher(file).lookingAt()) {
-                return file + ": a URL (expected a file; download it with curl, or pipe it to -)";
-            }
-            String likely = Suggestion.question(Suggestion.of(Path.of(file))).strip();
-            String advice = likely.isEmpty() && isProse(file) ? PIPE : likely;
-            return file + ": no such file" + (advice.isEmpty() ? "" : " (" + advice + ")");
+        return problemIn(file, e).toString();
+    }
+
+    /** Locates an error in a file. */
+    public static Problem problemIn(String file, IOException e) {
+        Problem problem = switch (e) {
+            case NoSuchFileException _, FileNotFoundException _ -> missing(file);
+            case DamagedException damage -> problemOf(damage).endingFile();
+            case ProblemException refusal -> refusal.problem();
+            case AccessDeniedException _ -> Problem.of("permission denied");
+            case FileAlreadyExistsException taken -> Problem.of(taken.getFile() + " is not a folder");
+            case FileSystemException system -> other(file, system.getReason(), e);
+            default -> other(file, e.getMessage(), e);
+        };
+        return problem.at(file);
+    }
+
+    private static Problem missing(String file) {
+        if (ADDRESS.matcher(file).lookingAt()) {
+            return Problem.of("a URL", "a file").withRemedy("download it with curl, or pipe it to -");
         }
-        if (e instanceof DamagedException) {
-            return file + ": " + e.getMessage() + REST_UNREAD;
+        String likely = Suggestion.question(Suggestion.of(Path.of(file))).strip();
+        return Problem.of("no such file").withRemedy(likely.isEmpty() && isProse(file) ? PIPE : likely);
+    }
+
+    private static Problem other(String file, @Nullable String reason, IOException e) {
+        if (reason == null) {
+            return Problem.of("cannot be read (" + e.getClass().getSimpleName() + ")");
         }
-        if (e instanceof AccessDeniedException) {
-            return file + ": permission denied";
-        }
-        if (e instanceof FileAlreadyExistsException taken) {
-            return file + ": " + taken.getFile() + " is not a folder";
-        }
-        String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
-        if ("File name too long".equals(reason) && isProse(file)) {
-            return file + ": " + reason + " (" + PIPE + ")";
-        }
-        return file + ": " + (reason == null ? "cannot be read (" + e.getClass().getSimpleName() + ")" : reason);
+        boolean isText = reason.equals("File name too long") && isProse(file);
+        return Problem.of(reason).withRemedy(isText ? PIPE : "");
     }
 
     private static boolean isProse(String name) {

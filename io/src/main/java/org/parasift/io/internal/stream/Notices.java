@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 
 /** Collects warnings by kind, so that each is reported once rather than for every record. Not thread-safe. */
 public final class Notices implements Serializable {
     private static final long serialVersionUID = 1;
 
     private static final int PLACES = 3;
+    private static final String UNREADABLE = "a record that cannot be read";
 
     private final LinkedHashMap<String, Places> byKind = new LinkedHashMap<>();
     private final LinkedHashMap<String, Long> skipped = new LinkedHashMap<>();
@@ -24,23 +27,47 @@ public final class Notices implements Serializable {
     private static final class Places implements Serializable {
         private static final long serialVersionUID = 1;
 
+        final Problem problem;
         final ArrayList<String> first = new ArrayList<>();
         long count;
+
+        Places(Problem problem) {
+            this.problem = problem;
+        }
     }
 
     /** Adds a warning; {@code kind} is its message, and {@code place} the file and any line. */
     public void add(String kind, String place) {
-        Places places = byKind.computeIfAbsent(kind, key -> new Places());
+        add(byKind.computeIfAbsent(kind, _ -> new Places(Problem.of(kind))), place);
+    }
+
+    /** Adds a warning that may have a remedy. */
+    public void add(Problem problem, String place) {
+        add(byKind.computeIfAbsent(problem.toString(), _ -> new Places(problem)), place);
+    }
+
+    private static void add(Places places, String place) {
         places.count++;
         if (places.first.size() < PLACES && !places.first.contains(place)) {
             places.first.add(place);
         }
     }
 
-    /** Counts a skipped record and adds a warning that ends with the {@code hint}, which may be empty. */
-    public void skip(String cause, String hint, String place) {
+    /** Counts a skipped record and adds a warning. */
+    public void skip(String cause, String place) {
+        skip(cause, Phrase.none(), place);
+    }
+
+    /** Counts a skipped record and adds a warning with a remedy. */
+    public void skip(String cause, Phrase remedy, String place) {
         skipped.merge(cause, 1L, Long::sum);
-        add(cause + ", skipped" + hint, place);
+        add(Problem.of(cause + ", skipped").withRemedy(remedy), place);
+    }
+
+    /** Counts a record that was skipped because of an error, and adds that as a warning. */
+    public void skipUnreadable(Problem error, String place) {
+        skipped.merge(UNREADABLE, 1L, Long::sum);
+        add(error.after(UNREADABLE + ", skipped: "), place);
     }
 
     /** Removes a warning that turned out not to apply. */
@@ -78,20 +105,26 @@ public final class Notices implements Serializable {
         hasUnreadRest |= others.hasUnreadRest;
         others.skipped.forEach((cause, count) -> skipped.merge(cause, count, Long::sum));
         others.byKind.forEach((kind, more) -> {
-            Places places = byKind.computeIfAbsent(kind, key -> new Places());
+            Places places = byKind.computeIfAbsent(kind, _ -> new Places(more.problem));
             places.count += more.count;
             more.first.stream().limit(PLACES - places.first.size()).forEach(places.first::add);
         });
     }
 
-    /** {@return one message per kind, starting with its first places} */
-    public List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        byKind.forEach((kind, places) -> {
+    /** {@return one problem per kind, located at its first places} */
+    public List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        for (Places places : byKind.values()) {
             long more = places.count - places.first.size();
-            lines.add(String.join(", ", places.first) + (more > 0 ? " and " + more + " more" : "") + ": " + kind);
-        });
-        return List.copyOf(lines);
+            problems.add(
+                    places.problem.at(String.join(", ", places.first) + (more > 0 ? " and " + more + " more" : "")));
+        }
+        return List.copyOf(problems);
+    }
+
+    /** {@return the problems as the command line prints them} */
+    public List<String> lines() {
+        return problems().stream().map(Problem::toString).toList();
     }
 
     @Override

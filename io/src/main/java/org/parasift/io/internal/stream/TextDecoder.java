@@ -12,24 +12,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * Decodes UTF-8, into which {@link EncodedInput} has converted any other known charset. Invalid bytes and NUL are errors,
  * or become U+FFFD if the decoder is lenient. Use one decoder per file. Not thread-safe.
  */
 public final class TextDecoder {
-    /** Ends the error message for bytes whose charset is not known. */
-    public static final String ADVICE = "convert the file, or name its charset, as in --encoding windows-1252";
+    /** The remedy for bytes whose charset is not known. */
+    public static final Phrase NAME_CHARSET = Phrase.clauses(
+            ", or ",
+            Phrase.of("convert the file"),
+            Phrase.of("name its charset, as in ").plus(Setting.ENCODING.with("windows-1252")));
 
-    /** Ends the error message for bad bytes in a file that is otherwise UTF-8, which another charset would garble. */
-    private static final String REPAIR = "convert or remove these bytes, or replace them with --lenient";
+    private static final Phrase REPLACE = Phrase.of("replace them with ").plus(Setting.LENIENT);
 
-    /** What the errors of this class and of {@link Charsets#whyUnavailable} have found. Advice may be reworded, but this is not. */
-    private static final Pattern UNDECODABLE =
-            Pattern.compile("(?:byte 0x\\p{XDigit}{2} at offset \\d+|NUL at byte \\d+|malformed bytes"
-                    + "|', which (?:Java does not support|this Java runtime lacks)) \\(expected ");
+    /** The remedy for bad bytes in a file that is otherwise UTF-8, which another charset would garble. */
+    private static final Phrase REPAIR = Phrase.clauses(", or ", Phrase.of("convert or remove these bytes"), REPLACE);
 
     private final boolean lenient;
 
@@ -62,16 +64,6 @@ public final class TextDecoder {
     /** Creates a decoder that never fails. */
     public static TextDecoder replacing() {
         return new TextDecoder(Optional.empty(), true);
-    }
-
-    /** Returns whether the reason of a failure is that bytes of a file or page could not be decoded, in whichever charset. */
-    public static boolean isUndecodable(String reason) {
-        return UNDECODABLE.matcher(reason).find();
-    }
-
-    /** Replaces the advice in an error of this class, for a reader that has no options. */
-    public static String withAdvice(String message, String advice) {
-        return message.replace(ADVICE, advice).replace(REPAIR, advice);
     }
 
     /** {@return the number of malformed sequences and NUL chars replaced} */
@@ -154,15 +146,20 @@ public final class TextDecoder {
 
     private MalformedDataException refusal(byte[] bytes, int at, long line, long offset) {
         if (bytes[at] == 0) {
-            return new MalformedDataException(line, "NUL at byte " + offset, "text");
+            return undecodable(line, Problem.of("NUL at byte " + offset, "text"));
         }
         if (source.isPresent() && !source.get().equals(StandardCharsets.UTF_8)) {
             // The conversion has changed the byte and its offset.
-            return new MalformedDataException(
-                    line, "malformed bytes", source.get().name() + "; see --encoding, or replace them with --lenient");
+            Phrase remedy = Phrase.clauses(", or ", Phrase.see(Setting.ENCODING), REPLACE);
+            return undecodable(
+                    line, Problem.of("malformed bytes", source.get().name()).withRemedy(remedy));
         }
         String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", bytes[at], offset);
-        return new MalformedDataException(line, found, "UTF-8; " + (isOtherwiseUtf8(bytes) ? REPAIR : ADVICE));
+        return undecodable(line, Problem.of(found, "UTF-8").withRemedy(isOtherwiseUtf8(bytes) ? REPAIR : NAME_CHARSET));
+    }
+
+    private static MalformedDataException undecodable(long line, Problem problem) {
+        return new MalformedDataException(line, problem.as(Problem.Kind.UNDECODABLE));
     }
 
     /** Returns whether the file is known to be UTF-8, or the text around a malformed byte shows it. */

@@ -15,6 +15,10 @@ import org.parasift.io.internal.binary.RowSource.Row;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.json.JsonLiterals;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.Ambiguity;
 import org.parasift.io.internal.record.ArticleFields;
 import org.parasift.io.internal.record.DataReader;
@@ -72,18 +76,19 @@ public final class BinaryTableReader extends DataReader {
             labelledParagraphs = table.layout.inArticles();
         }
         if (inArticles() && !table.layout.inArticles()) {
-            throw new MalformedDataException(
-                    0,
-                    "separate texts in sheet " + MalformedDataException.quote(table.sheet),
-                    "paragraph rows, as in the first sheet; --article-column \"\" reads all rows as separate texts");
+            throw unlikeFirstSheet("separate texts", "paragraph rows");
         }
         if (!inArticles() && table.layout.inArticles()) {
-            throw new MalformedDataException(
-                    0,
-                    "paragraph rows in sheet " + MalformedDataException.quote(table.sheet),
-                    "separate texts, as in the first sheet; --article-column \"\" reads all rows as separate texts");
+            throw unlikeFirstSheet("paragraph rows", "separate texts");
         }
         return record;
+    }
+
+    private MalformedDataException unlikeFirstSheet(String found, String expected) {
+        Problem unlike =
+                Problem.of(found + " in sheet " + Quoting.quote(table.sheet), expected + ", as in the first sheet");
+        return new MalformedDataException(
+                0, unlike.withRemedy(Setting.ARTICLE_COLUMN.naming("").plus(" reads all rows as separate texts")));
     }
 
     @Override
@@ -161,7 +166,7 @@ public final class BinaryTableReader extends DataReader {
     private void skip(Row row) {
         notices.skip(
                 "a row outside a table with a text column",
-                "; see --text-column",
+                Phrase.see(Setting.TEXT_COLUMN),
                 options.name() + ":" + row.sheet() + ":" + row.number());
     }
 
@@ -228,11 +233,11 @@ public final class BinaryTableReader extends DataReader {
 
         private DataRecord record(Row row, List<String> cells) throws IOException {
             long line = row.number();
-            String tooLarge = RecordOptions.tooLarge(options.largest());
+
             int width = header.names().size();
             if (cells.isEmpty()) {
                 TableRow blank = new TableRow(header, Collections.nCopies(width, ""), List.of());
-                return new DataRecord(line, ++number, Map.of(), tooLarge, blank);
+                return new DataRecord(line, ++number, Map.of(), tooLarge(), blank);
             }
             List<String> literals = new ArrayList<>();
             for (JsonNode value : row.values()) {
@@ -250,9 +255,11 @@ public final class BinaryTableReader extends DataReader {
             TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width));
             boolean binary =
                     text < row.values().size() && row.values().get(text).isBinary();
-            String wrong = all.size() > options.largest()
-                    ? tooLarge
-                    : binary ? "bytes that are not text (expected UTF-8)" : columns.error(text, cells::get);
+            Optional<Problem> error = all.size() > options.largest()
+                    ? tooLarge()
+                    : binary
+                            ? Optional.of(Problem.of("bytes that are not text", "UTF-8"))
+                            : columns.error(text, cells::get);
             Map<Field, String> values = columns.values(text, cells::get, false, line);
             columns.check(values, cells::get, line);
             // Unlike a sheet, Parquet tells a missing label from an empty one.
@@ -260,7 +267,11 @@ public final class BinaryTableReader extends DataReader {
             if (sheet.isEmpty() && label >= 0 && literals.get(label).equals("null")) {
                 values.remove(Field.LABEL);
             }
-            return new DataRecord(line, ++number, values, wrong, all);
+            return new DataRecord(line, ++number, values, error, all);
+        }
+
+        private Optional<Problem> tooLarge() {
+            return Optional.of(RecordOptions.tooLarge(options.largest()));
         }
     }
 

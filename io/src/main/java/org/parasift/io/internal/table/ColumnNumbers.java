@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.TextField;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -141,29 +144,33 @@ final class ColumnNumbers {
                 });
     }
 
-    /** Adds the options for a table without a header to an error, if its first row has no name that was requested. */
-    static String withAdvice(MalformedDataException error, FieldNames fields, List<List<String>> rows) {
-        String message = String.valueOf(error.getMessage());
+    /** Adds the settings for a table without a header to an error, if its first row has no name that was requested. */
+    static Problem withAdvice(MalformedDataException error, FieldNames fields, List<List<String>> rows) {
+        Problem problem = error.problem();
         if (!fields.isWanted(Field.TEXT) || fields.isNamed(Field.TEXT) || !fields.textNeeded() || rows.isEmpty()) {
-            return message;
+            return problem;
         }
         List<String> first = rows.get(0);
         if (first.stream().map(Field::plain).anyMatch(name -> isKnown(fields, name))) {
-            return message;
+            return problem;
         }
         if (fields.isWanted(Field.LABEL) && isOneColumn(rows)) {
-            return "lines of one column, as OpenNLP, Mallet and Tribuo read them (expected a table; separate the label"
-                    + " from the text with a tab, and add a header)";
+            return Problem.of("lines of one column, as OpenNLP, Mallet and Tribuo read them", "a table")
+                    .withRemedy("separate the label from the text with a tab, and add a header");
         }
         int text = 0;
         for (int i = 1; i < first.size(); i++) {
             text = length(rows, i) > length(rows, text) ? i : text;
         }
         if (resemblesHeader(new FieldNames(Map.of(Field.TEXT, Integer.toString(text + 1))), rows)) {
-            return message;
+            return problem;
         }
-        String label = fields.isWanted(Field.LABEL) ? " --label-column " + (first.size() == 2 ? 2 - text : "N") : "";
-        return message + "; for a table without a header, give column numbers: --text-column " + (text + 1) + label;
+        Phrase label = fields.isWanted(Field.LABEL)
+                ? Setting.LABEL_COLUMN.with(first.size() == 2 ? String.valueOf(2 - text) : "N")
+                : Phrase.none();
+        Phrase numbers = Phrase.of("for a table without a header, give column numbers: ")
+                .plus(Phrase.together(List.of(Setting.TEXT_COLUMN.with(String.valueOf(text + 1)), label)));
+        return problem.withRemedy(Phrase.clauses("; ", problem.remedy(), numbers));
     }
 
     /** Returns whether rows have no separator, or only as punctuation, which divides each into another number of cells. */

@@ -3,10 +3,10 @@ package org.parasift.io.internal.table;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.DelimitedRow;
 import org.parasift.io.internal.record.DelimitedRow.Cell;
 import org.parasift.io.internal.stream.ByteWindow;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Parses the rows of a delimited table from a {@link ByteWindow}. It waits for no input beyond the row that it needs. */
@@ -47,6 +47,6 @@ interface RowParser {
     }
 
     private static MalformedDataException brokenQuote(long line, String found, String expected) {
-        return new MalformedDataException(line, found + " (expected " + expected + ")" + IoMessages.REST_UNREAD);
+        return new MalformedDataException(line, Problem.of(found, expected).endingFile());
     }
 }

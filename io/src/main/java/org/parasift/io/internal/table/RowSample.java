@@ -35,7 +35,7 @@ final class RowSample {
             try {
                 values.requireText(decoder);
             } catch (MalformedDataException e) {
-                throw new MalformedDataException(line, String.valueOf(e.getMessage()));
+                throw new MalformedDataException(line, e.problem());
             }
         }
     }

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.parasift.io.internal.field.FieldBinding;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -77,7 +79,10 @@ final class TableColumns {
         int number = FieldNames.number(options.fields().name(field));
         if (number >= 0 && number != column + 1) {
             notices.add(
-                    field.option() + " " + number + " selects the column with that name in the header", options.name());
+                    Problem.of(field.setting()
+                            .with(String.valueOf(number))
+                            .plus(" selects the column with that name in the header")),
+                    options.name());
         }
         options.fields().notice(field, header.get(column)).ifPresent(text -> notices.add(text, options.name()));
     }
@@ -104,9 +109,9 @@ final class TableColumns {
         return column;
     }
 
-    /** Returns the error of a row that is an error response among the articles of a web service, or an empty string. */
-    String error(int text, IntFunction<String> cells) {
-        return binding.error(text, cells).orElse("");
+    /** Returns the error of a row that is an error response among the articles of a web service. */
+    Optional<Problem> error(int text, IntFunction<String> cells) {
+        return binding.error(text, cells);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.DelimitedRow;
@@ -142,7 +143,7 @@ public final class TableReader extends DataReader {
             line += row.lines();
             if (row.isOversized()) {
                 // Its leading values keep its place in a table.
-                return record(row, begin, RecordOptions.tooLarge(options.largest()), row.count());
+                return record(row, begin, Optional.of(RecordOptions.tooLarge(options.largest())), row.count());
             }
             boolean isHeader = isHeader(row);
             if (isHeader) {
@@ -153,7 +154,7 @@ public final class TableReader extends DataReader {
                 if (header.mayBeUnquoted() && row.hasLiteralQuote()) {
                     notices.add("unescaped quotation marks were kept as text", place(begin));
                 }
-                String wrong = wrongCount(row);
+                Optional<Problem> wrong = wrongCount(row);
                 return wrong.isEmpty()
                         ? record(row, begin, malformedCell(row), row.count())
                         : record(row, begin, wrong, row.count() - 1);
@@ -237,14 +238,14 @@ public final class TableReader extends DataReader {
         return true;
     }
 
-    /** Describes a wrong number of values, or returns an empty string. */
-    private String wrongCount(DelimitedRow row) {
+    /** Describes a wrong number of values. */
+    private Optional<Problem> wrongCount(DelimitedRow row) {
         int count = row.count();
         while (count > width && row.isBlank(count - 1)) {
             count--; // trailing separators
         }
         if (count < width && count >= named + shift) {
-            return ""; // only unnamed columns are missing
+            return Optional.empty(); // only unnamed columns are missing
         }
         if (number == 0 && count == width + 1 && header.firstRow().isEmpty() && isRowName(row)) {
             shift = 1; // R names its rows, but not the column with their names
@@ -257,7 +258,9 @@ public final class TableReader extends DataReader {
                     names, written, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
         }
         String model = header.firstRow().isPresent() ? "the other rows" : "the header";
-        return count == width ? "" : RowParser.columns(count) + " (expected " + width + ", as in " + model + ")";
+        return count == width
+                ? Optional.empty()
+                : Optional.of(Problem.of(RowParser.columns(count), width + ", as in " + model));
     }
 
     private boolean isRowName(DelimitedRow row) {
@@ -265,9 +268,9 @@ public final class TableReader extends DataReader {
     }
 
     /** Returns the record of a row. Only the given number of leading values is reliable. */
-    private DataRecord record(DelimitedRow row, long begin, String reason, int whole) {
+    private DataRecord record(DelimitedRow row, long begin, Optional<Problem> known, int whole) {
         number++;
-        List<String> errors = new ArrayList<>();
+        List<Problem> errors = new ArrayList<>();
         IntFunction<String> cells = column -> column + shift < whole ? row.text(column + shift) : "";
         int textColumn = columns.text(cells);
         int text = textColumn + shift;
@@ -278,20 +281,23 @@ public final class TableReader extends DataReader {
                     try {
                         return column + shift < whole ? value(row, column + shift) : null;
                     } catch (MalformedDataException e) {
-                        errors.add(String.valueOf(e.getMessage()));
+                        errors.add(e.problem());
                         return null;
                     }
                 },
                 escaped,
                 begin);
-        String wrong = !reason.isEmpty() ? reason : errors.isEmpty() ? columns.error(textColumn, cells) : errors.get(0);
-        if (wrong.isEmpty()) {
+        Optional<Problem> problem = known.isPresent()
+                ? known
+                : errors.isEmpty() ? columns.error(textColumn, cells) : Optional.of(errors.getFirst());
+        if (problem.isEmpty()) {
             columns.check(values, cells, begin);
         }
-        List<String> written = cells(row, wrong.isEmpty() || row.isOversized() ? width : row.count(), !wrong.isEmpty());
+        List<String> written =
+                cells(row, problem.isEmpty() || row.isOversized() ? width : row.count(), problem.isPresent());
         RowExcerpt excerpt = excerpt(row.isOversized() ? null : row);
         return new DataRecord(
-                begin, number, values, wrong, TableRow.ofWritten(layout.withText(text), written, excerpt));
+                begin, number, values, problem, TableRow.ofWritten(layout.withText(text), written, excerpt));
     }
 
     /** Returns so many cells of a row. Those that it lacks are empty, and so are those that fail it because they are not text. */
@@ -308,16 +314,16 @@ public final class TableReader extends DataReader {
         return FormulaEscape.unescape(row.cell(index, decoder));
     }
 
-    /** Returns the error of the first cell that is not text, or an empty string. Labelled data needs only its fields. */
-    private String malformedCell(DelimitedRow row) {
+    /** Returns the error of the first cell that is not text. Labelled data needs only its fields. */
+    private Optional<Problem> malformedCell(DelimitedRow row) {
         if (options.lenient() || options.fields().isWanted(Field.LABEL)) {
-            return "";
+            return Optional.empty();
         }
         try {
             row.requireText(decoder);
-            return "";
+            return Optional.empty();
         } catch (MalformedDataException e) {
-            return String.valueOf(e.getMessage());
+            return Optional.of(e.problem());
         }
     }
 }

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.text.ParagraphSplitter;
 
 /** Collects the paragraphs of a Word or RTF file from its visible runs, within the size limit of a record. */
@@ -206,7 +209,8 @@ final class WordText {
     }
 
     static IOException tooLarge(long largestRecord) {
-        return new IOException("a text of more than " + largestRecord + " bytes (see --largest-record)");
+        return new ProblemException(
+                Problem.of("a text of more than " + largestRecord + " bytes").see(Setting.LARGEST_RECORD));
     }
 
     private boolean endsWithDigit() {

@@ -17,11 +17,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.RowExcerpt;
@@ -302,11 +305,12 @@ final class RegularTable {
         if (!values.isEmpty()) {
             String column = "column "
                     + MalformedDataException.quote(values.keySet().iterator().next());
-            throw new InvalidInputException(
-                    document.origin().file() + ": " + document.id(),
-                    0,
-                    column,
-                    "only the columns of the first record; read from a file instead of a pipe, or use --to jsonl");
+            Phrase remedy =
+                    Phrase.of("read from a file instead of a pipe, or use ").plus(Setting.OUTPUT_FORMAT.with("jsonl"));
+            Problem problem =
+                    Problem.of(column, "only the columns of the first record").withRemedy(remedy);
+            throw InputFiles.invalid(
+                    document.origin().file() + ": " + document.id(), new MalformedDataException(0, problem));
         }
         return cells;
     }

@@ -160,9 +160,9 @@ class ColumnChoiceTest {
         ColumnChoice choice = ColumnChoice.of(file, request);
         assertThat(choice.changes().getOrDefault(Field.TEXT, "-")).isEqualTo(text);
         if (note.equals("-")) {
-            assertThat(choice.notes()).allMatch(other -> other.startsWith("read like the model"));
+            assertThat(choice.notes()).allMatch(other -> other.toString().startsWith("read like the model"));
         } else {
-            assertThat(String.join("\n", choice.notes())).contains(note);
+            assertThat(choice.notes().toString()).contains(note);
         }
     }
 

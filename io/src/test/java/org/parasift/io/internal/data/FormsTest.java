@@ -161,7 +161,7 @@ class FormsTest {
         StringBuilder again = new StringBuilder();
         List<Row> read = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-            assertThat(record.wrong()).as(json).isEmpty();
+            assertThat(record.problem()).as(json).isEmpty();
             read.add(new Row(record.text(Field.ID), record.text(Field.TEXT)));
             again.append(record.json().orElseThrow().excerpt().text());
         }
@@ -172,7 +172,9 @@ class FormsTest {
     private static List<Row> read(TableReader reader) throws IOException {
         List<Row> rows = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-            assertThat(record.wrong()).as("line " + record.line() + " " + rows).isEmpty();
+            assertThat(record.problem())
+                    .as("line " + record.line() + " " + rows)
+                    .isEmpty();
             rows.add(new Row(
                     record.text(Field.ID),
                     record.text(Field.TEXT).replace("\r\n", "\n").replace('\r', '\n')));

@@ -105,7 +105,7 @@ class RecordFormsTest {
     private static String texts(DataReader reader) throws IOException {
         List<String> texts = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-            assertThat(record.wrong()).isEmpty();
+            assertThat(record.problem()).isEmpty();
             texts.add(record.text(Field.TEXT).strip().replace('\n', '␊'));
         }
         return String.join(" | ", texts);

@@ -44,7 +44,8 @@ class JsonParagraphsTest {
         try (JsonReader reader = new JsonReader(new ByteArrayInputStream(bytes), options, "")) {
             List<String> texts = new ArrayList<>();
             for (DataRecord record = reader.next(); record != null; record = reader.next()) {
-                texts.add(record.wrong() + record.text(Field.TEXT).replace("\n", " / "));
+                texts.add(record.problem().map(String::valueOf).orElse("")
+                        + record.text(Field.TEXT).replace("\n", " / "));
             }
             assertThat(String.join(" & ", texts)).isEqualTo(expected.replace('`', '\''));
             assertThat(reader.notices().skipped()).isEmpty();

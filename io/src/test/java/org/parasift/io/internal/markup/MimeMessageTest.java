@@ -49,7 +49,7 @@ class MimeMessageTest {
     void aMessageOfPlainTextIsItsText() {
         String mail =
                 "MIME-Version: 1.0\nContent-Type: text/plain\nContent-Transfer-Encoding: base64\n\nVGhlIHRh\nbGtz\n";
-        assertThat(parse(mail)).hasValue(new MimeMessage(false, new MarkupSource("The talks", 0), ""));
+        assertThat(parse(mail)).hasValue(new MimeMessage(false, new MarkupSource("The talks", 0), Optional.empty()));
         assertThat(parse("Content-Type: image/png\n\nx")).isEmpty();
     }
 

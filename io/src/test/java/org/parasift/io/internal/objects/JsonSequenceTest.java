@@ -107,7 +107,7 @@ class JsonSequenceTest {
     @Test
     void damageToAnArrayIsReportedWithItsPlaceAndCause() throws IOException {
         List<DataRecord> records = records(reader(expand("␊[␊<a>,␊{'n': 1␊  'text': 'b'},␊<c>]"), 1));
-        assertThat(records.get(1).wrong())
+        assertThat(records.get(1).problem().orElseThrow().toString())
                 .startsWith("broken JSON (at or after line 4, column ")
                 .contains("expecting comma")
                 .endsWith("; the rest of the file was not read");
@@ -118,7 +118,7 @@ class JsonSequenceTest {
     void anUnclosedArrayFailsAfterItsRecords(String json) throws IOException {
         List<DataRecord> records = records(reader(expand(json), 1));
         assertThat(summary(records)).startsWith("a !");
-        assertThat(records.getLast().wrong()).contains("it may be cut off");
+        assertThat(records.getLast().problem().orElseThrow().toString()).contains("it may be cut off");
     }
 
     @ParameterizedTest
@@ -173,7 +173,7 @@ class JsonSequenceTest {
         return String.join(
                 " ",
                 records.stream()
-                        .map(record -> record.wrong().isEmpty() ? record.text(Field.TEXT) : "!" + record.line())
+                        .map(record -> record.problem().isEmpty() ? record.text(Field.TEXT) : "!" + record.line())
                         .toList());
     }
 

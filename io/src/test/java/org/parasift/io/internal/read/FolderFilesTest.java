@@ -76,11 +76,11 @@ class FolderFilesTest {
         assertThat(notices.lines())
                 .containsExactly(
                         folder.resolve("i.csv")
-                                + ": a file of another type, skipped; pass such files by name to read them",
-                        folder.resolve("j.pdf") + ": a file of another type, skipped; it is a PDF: download it as Word,"
-                                + " RTF or HTML, or convert it with pdftotext",
+                                + ": a file of another type, skipped (pass such files by name to read them)",
+                        folder.resolve("j.pdf") + ": a file of another type, skipped (it is a PDF: download it as Word,"
+                                + " RTF or HTML, or convert it with pdftotext)",
                         folder.resolve(".DS_Store") + ", " + folder.resolve("._b.txt") + ", " + folder.resolve(".git")
-                                + " and 5 more: a hidden, system or documentation file, skipped; pass such files by name to read them");
+                                + " and 5 more: a hidden, system or documentation file, skipped (pass such files by name to read them)");
         assertThat(found(new Notices(), Format.CSV)).contains("|i.csv").doesNotContain("|b.txt");
         assertThat(found(new Notices(), Format.LINES)).contains("|U.S. talks", "|b.txt", "|e.md", "|f");
     }
@@ -114,7 +114,7 @@ class FolderFilesTest {
                 .hasSize(2)
                 .contains(folder.resolve("json/_temporary") + ", " + folder.resolve("table/_day=1/_copy.parquet")
                         + ", " + folder.resolve("table/_staging")
-                        + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
+                        + ": a leftover of a Spark or Hadoop job, skipped (pass it by name to read it)");
         assertThat(FolderFiles.entries(folder + "/table/../json/_temporary", ReadSettings.DEFAULT, notices))
                 .hasSize(1);
         assertThat(FolderFiles.entries(folder + "/json/../table/.", ReadSettings.DEFAULT, notices))
@@ -130,7 +130,7 @@ class FolderFilesTest {
         assertThat(found(notices)).containsExactly("|part-0.json");
         assertThat(notices.lines())
                 .containsExactly(folder.resolve("day=1_$folder$") + ", " + folder.resolve("part-1.json._COPYING_")
-                        + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
+                        + ": a leftover of a Spark or Hadoop job, skipped (pass it by name to read it)");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.io.internal.markup.MarkupSource;
 
 class TextDecoderTest {
     private static final Optional<Charset> UTF_8 = Optional.of(StandardCharsets.UTF_8);
@@ -84,15 +85,14 @@ class TextDecoderTest {
     void everyRefusalIsKnownAsUndecodable(String hex) {
         TextDecoder strict = new TextDecoder(Optional.empty(), false);
         assertThatThrownBy(() -> strict.decodeFile(HexFormat.of().parseHex(hex), Optional.empty()))
-                .matches(e -> TextDecoder.isUndecodable("a.txt:1: " + e.getMessage()));
+                .matches(e -> IoMessages.problemOf(e).isUndecodable());
     }
 
     @Test
-    void anUnavailableCharsetIsUndecodableButOtherFailuresAreNot() {
-        assertThat(Charsets.whyUnavailable("iso-8859-14").filter(TextDecoder::isUndecodable))
-                .isPresent();
-        assertThat(TextDecoder.isUndecodable("a.csv:2: 3 columns (expected 2, as in the header)"))
-                .isFalse();
+    void anUnavailableCharsetIsUndecodable() {
+        byte[] page = "<meta charset=iso-8859-14><p>\u00F0".getBytes(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> MarkupSource.decode(page, Optional.empty()))
+                .matches(e -> IoMessages.problemOf(e).isUndecodable());
     }
 
     @Test

@@ -225,7 +225,10 @@ class TableRowsTest {
         List<String> rows = new ArrayList<>();
         try {
             for (DataRecord row = reader.next(); row != null; row = reader.next()) {
-                rows.add(row.line() + " " + (row.wrong().isEmpty() ? row.text(Field.TEXT) : "fails: " + row.wrong()));
+                rows.add(row.line() + " "
+                        + (row.problem().isEmpty()
+                                ? row.text(Field.TEXT)
+                                : "fails: " + row.problem().get()));
             }
         } catch (MalformedDataException e) {
             rows.add(e.line() + " ends: " + String.valueOf(e.getMessage()).replaceFirst(" \\(expected.*", ""));

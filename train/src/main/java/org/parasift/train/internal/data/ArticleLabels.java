@@ -1,6 +1,8 @@
 package org.parasift.train.internal.data;
 
 import java.util.List;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 
@@ -10,7 +12,8 @@ public final class ArticleLabels {
     public static final String OFF_TOPIC = "off-topic";
 
     /** Says how a table of whole articles is used. Without a starting model, it trains a classifier as any other does. */
-    public static final String ADVICE = "pass -m built-in to correct the topic filter";
+    public static final Phrase ADVICE =
+            Phrase.of("use ").plus(Setting.STARTING_MODEL.with("built-in")).plus(" to correct the topic filter");
 
     private static final List<String> TOPICS = List.of("on-topic", OFF_TOPIC);
     private static final String SPAM = "spam";

@@ -5,6 +5,9 @@ import java.util.Optional;
 import org.parasift.features.internal.column.FeatureColumn;
 import org.parasift.features.internal.family.FeatureColumns;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 
@@ -37,11 +40,13 @@ public record ColumnFeatures(Corpus corpus, Optional<FeatureColumns> columns) {
     /** Returns a recipe with these columns. Refuses one that names columns if the corpus has none. */
     public Recipe addTo(Recipe recipe) {
         if (columns.isEmpty() && recipe.featureColumns().isPresent()) {
+            String names = String.join(", ", recipe.featureColumns().get().names());
+            Phrase remedy = Phrase.clauses(
+                    ", or ",
+                    Phrase.of("give each with ").plus(Setting.FEATURE_COLUMN),
+                    Phrase.of("use a recipe without the line 'columns'"));
             throw CorpusChecks.invalid(
-                    corpus,
-                    "a recipe with the columns "
-                            + String.join(", ", recipe.featureColumns().get().names()),
-                    "--feature-column for each, or a recipe without the line 'columns'");
+                    corpus, Problem.of("a recipe with the columns " + names).withRemedy(remedy));
         }
         return columns.map(recipe::with).orElse(recipe);
     }

@@ -10,10 +10,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.text.SeveralLabels;
+import org.parasift.train.internal.wording.JavaWording;
 import org.parasift.train.internal.wording.ReadLog;
 
 /** Checks that a corpus suits the work that it was read for. */
@@ -25,21 +30,26 @@ public final class CorpusChecks {
         rejectSeveralLabels(corpus, Set.of());
         List<String> labels = corpus.labels();
         if (labels.size() < 2) {
-            String otherwise = labels.size() == 1
-                            && ReadLog.of(corpus.warnings()).skipped().containsKey("no label")
-                    ? "fill the empty cells with a second label, or see --multi-label and --label-column"
-                    : "see --label-column";
-            String advice = labels.equals(List.of("spam")) && !corpus.standalone()
-                    ? "also label the story paragraphs, as on-topic"
-                    : ArticleLabels.nameTopics(corpus) && corpus.standalone()
-                            ? otherwise + ", or " + ArticleLabels.ADVICE
-                            : otherwise;
+            String found = labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.getFirst());
             throw invalid(
-                    corpus,
-                    labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
-                    "rows of two or more labels; " + advice);
+                    corpus, Problem.of(found, "rows of two or more labels").withRemedy(towardsSecondLabel(corpus)));
         }
         return corpus;
+    }
+
+    private static Phrase towardsSecondLabel(Corpus corpus) {
+        if (corpus.labels().equals(List.of("spam")) && !corpus.standalone()) {
+            return Phrase.of("also label the story paragraphs, as on-topic");
+        }
+        boolean hasEmptyCells = corpus.labels().size() == 1
+                && ReadLog.of(corpus.warnings()).skipped().containsKey("no label");
+        return Phrase.clauses(
+                ", or ",
+                Phrase.of(hasEmptyCells ? "fill the empty cells with a second label" : ""),
+                hasEmptyCells
+                        ? Phrase.see(Setting.MULTI_LABEL, Setting.LABEL_COLUMN)
+                        : Phrase.see(Setting.LABEL_COLUMN),
+                ArticleLabels.nameTopics(corpus) && corpus.standalone() ? ArticleLabels.ADVICE : Phrase.none());
     }
 
     /** Checks a corpus as {@link #trainable} does, but accepts {@link ArticleLabels} of one class. */
@@ -99,6 +109,16 @@ public final class CorpusChecks {
         return new InputException(corpus.file(), 0, found, expected);
     }
 
+    /** Does the same for a problem with a remedy. */
+    public static InputException invalid(Corpus corpus, Problem problem) {
+        return invalid(corpus.file(), 0, problem, JavaWording.FILES);
+    }
+
+    /** Words a problem for a Java program. Other front ends find it in the cause of the exception. */
+    public static InputException invalid(String file, long line, Problem problem, JavaWording wording) {
+        return new InputException(file, line, problem.in(wording), new MalformedDataException(line, problem).in(file));
+    }
+
     /** Rejects the first row that has several labels, unless a model knows the combination as one. */
     private static void rejectSeveralLabels(Corpus corpus, Collection<String> known) {
         Predicate<String> several = SeveralLabels.among(Stream.concat(corpus.labels().stream(), known.stream())
@@ -111,11 +131,9 @@ public final class CorpusChecks {
         }
         for (Example row : corpus.counted()) {
             if (combined.contains(row.label())) {
-                throw new InputException(
-                        corpus.fileOf(row),
-                        row.line(),
-                        "several labels for one text, " + quote(row.label()),
-                        "one label; to allow several, train with --multi-label");
+                Problem problem = Problem.of("several labels for one text, " + quote(row.label()), "one label")
+                        .withRemedy(Phrase.of("to allow several, train with ").plus(Setting.MULTI_LABEL));
+                throw invalid(corpus.fileOf(row), row.line(), problem, JavaWording.FILES);
             }
         }
     }

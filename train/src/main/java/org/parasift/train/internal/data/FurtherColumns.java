@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CsvColumns;
 
@@ -25,7 +26,7 @@ public final class FurtherColumns {
      * @param given the fields whose columns the user named. A text or label among them is replaced only by a column that exists.
      * @param notes is told when that happens
      */
-    public static CorpusOptions of(TableSource file, CorpusOptions first, Set<Field> given, Consumer<String> notes) {
+    public static CorpusOptions of(TableSource file, CorpusOptions first, Set<Field> given, Consumer<Problem> notes) {
         if (first.columns().equals(CsvColumns.USUAL)) {
             return first;
         }
@@ -47,8 +48,9 @@ public final class FurtherColumns {
                 if (USUAL.containsKey(field) && !has(file, text, field, field.usual())) {
                     continue; // reading fails, and lists the candidates
                 }
-                notes.accept(file.name() + ": no column " + quote(name) + ", so the default name "
-                        + quote(field.usual()) + " applies to this file");
+                String cause = "no column " + quote(name) + ", so the default name " + quote(field.usual())
+                        + " applies to this file";
+                notes.accept(Problem.of(cause).at(file.name()));
             }
             changes.put(field, field.usual());
         }

@@ -12,6 +12,7 @@ import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
@@ -27,7 +28,7 @@ import org.parasift.train.internal.wording.ReadLog;
  * @param columns the columns that were read, for the model's manifest
  * @param notes what the command prints about the columns and the rows, including the corpus's own notices
  */
-public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) {
+public record LabelledFile<T>(T corpus, CsvColumns columns, List<Problem> notes) {
     private static final CorpusOptions DEFAULTS = CorpusOptions.of(CsvColumns.USUAL)
             .withLargestRecord(ReadSettings.DEFAULT.largestRecord())
             .withTextConverter(HtmlText::ofValue);
@@ -69,7 +70,7 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
     private static <T> LabelledFile<List<T>> readEach(
             List<Path> data, LabelledReader.Parser<T> parser, FolderReader<T> folders) throws IOException {
         List<T> parts = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
+        List<Problem> notes = new ArrayList<>();
         CorpusOptions first = DEFAULTS;
         for (Path path : data) {
             if (Files.isRegularFile(path) && Files.isReadable(path)) {
@@ -83,7 +84,7 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
         return new LabelledFile<>(parts, first.columns(), notes);
     }
 
-    private static LabelledReader reader(Path file, CorpusOptions first, List<String> notes) {
+    private static LabelledReader reader(Path file, CorpusOptions first, List<Problem> notes) {
         TableSource source = new TableSource(
                 file.toString(),
                 () -> Files.newInputStream(file),
@@ -107,9 +108,10 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
     }
 
     private LabelledFile<T> withNotesOn(Corpus texts) {
-        List<String> all = new ArrayList<>(notes);
-        all.addAll(ReadLog.of(texts.warnings()).lines());
-        CorpusChecks.suggestionWarning(texts).ifPresent(warning -> all.add(texts.name() + ": " + warning));
+        List<Problem> all = new ArrayList<>(notes);
+        all.addAll(ReadLog.of(texts.warnings()).problems());
+        CorpusChecks.suggestionWarning(texts)
+                .ifPresent(warning -> all.add(Problem.of(warning).at(texts.name())));
         return new LabelledFile<>(corpus, columns, all);
     }
 }

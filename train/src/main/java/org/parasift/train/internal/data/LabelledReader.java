@@ -8,6 +8,7 @@ import org.parasift.io.internal.columns.ColumnChoice;
 import org.parasift.io.internal.columns.ColumnGuess;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
 
@@ -15,7 +16,7 @@ import org.parasift.train.corpus.InputException;
 public final class LabelledReader {
     private final TableSource source;
     private final boolean training;
-    private final Consumer<String> notes;
+    private final Consumer<Problem> notes;
     private CorpusOptions options;
     private Optional<ColumnGuess> question = Optional.empty();
 
@@ -30,12 +31,12 @@ public final class LabelledReader {
             CorpusOptions options,
             ColumnRequest request,
             boolean training,
-            Consumer<String> notes) {
+            Consumer<Problem> notes) {
         ColumnChoice choice = ColumnChoice.of(source, request);
         this.source = source;
         this.options = TrainingColumns.replace(options, choice.changes());
         this.training = training;
-        this.notes = note -> notes.accept(source.name() + ": " + note);
+        this.notes = note -> notes.accept(note.at(source.name()));
         choice.notes().forEach(this.notes);
     }
 

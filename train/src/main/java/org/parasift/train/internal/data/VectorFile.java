@@ -15,11 +15,15 @@ import java.util.StringTokenizer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.wording.JavaWording;
 
 /**
  * Reads word vectors in the text format of word2vec, fastText ({@code .vec}) and GloVe: an optional header with the number
@@ -176,11 +180,11 @@ public final class VectorFile {
     /** Stops before the heap is full, because the garbage collector would slow the last lines down for minutes. */
     private void requireMemory() {
         if (words.size() * ((long) dimensions * BYTES_PER_VALUE + BYTES_PER_WORD) > heap) {
-            throw new InputException(
-                    name,
-                    line,
-                    "too many vectors for a heap of " + (heap >> 20) + " MB",
-                    "a larger heap, such as PARASIFT_JAVA_OPTS=-Xmx2g, or only the first lines of the file");
+            Phrase remedy =
+                    Phrase.clauses(", or ", Setting.LARGER_HEAP, Phrase.of("use only the first lines of the file"));
+            Problem problem = Problem.of("too many vectors for a heap of " + (heap >> 20) + " MB")
+                    .withRemedy(remedy);
+            throw CorpusChecks.invalid(name, line, problem, JavaWording.FILES);
         }
     }
 

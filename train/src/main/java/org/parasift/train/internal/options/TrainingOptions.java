@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.fit.TrainerSpec;
@@ -72,7 +75,11 @@ public record TrainingOptions(
     public Split split(Corpus corpus) {
         if (bySite && corpus.examples().stream().allMatch(row -> row.site().isEmpty())) {
             throw CorpusChecks.invalid(
-                    corpus, "no article has a site", "a site column, which --held-out site requires");
+                    corpus,
+                    Problem.of("no article has a site")
+                            .expecting(Phrase.of("a site column, which ")
+                                    .plus(Setting.HELD_OUT.with("site"))
+                                    .plus(" requires")));
         }
         return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);
     }

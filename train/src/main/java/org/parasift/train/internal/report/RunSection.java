@@ -3,6 +3,7 @@ package org.parasift.train.internal.report;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.RowIds;
 import org.parasift.train.internal.html.Html;
@@ -16,7 +17,7 @@ record RunSection(Outcome.SingleLabel run) {
     private static final int TEXT_CHARS = 200;
 
     View view() {
-        View view = View.of("method", run.reason());
+        View view = View.of("method", run.reason().text(CommandLineWording.OPTIONS));
         return switch (run) {
             case Outcome.FromScratch scratch ->
                 view.and("tried", tried(scratch.choice()))

@@ -15,6 +15,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.file.InputPermissions;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -36,7 +38,7 @@ import org.parasift.train.internal.tuning.TopicCounts;
 /** The result of a training run: a model, its held-out scores, and what it was compared with. Nothing is written until {@link #save}. */
 public sealed interface Outcome {
     /** Names the route, and says why it applies. */
-    String reason();
+    Phrase reason();
 
     Corpus corpus();
 
@@ -44,7 +46,7 @@ public sealed interface Outcome {
     Split split();
 
     /** Returns caveats about the data, the model and the scores. */
-    List<String> warnings();
+    List<Problem> warnings();
 
     /** Says why the model should not be saved, if so. */
     default Optional<String> objection() {
@@ -106,7 +108,7 @@ public sealed interface Outcome {
         }
 
         @Override
-        default List<String> warnings() {
+        default List<Problem> warnings() {
             return scored().warnings();
         }
 
@@ -123,7 +125,7 @@ public sealed interface Outcome {
      * @param unseenSites the scores on additional folds by site
      */
     record FromScratch(
-            String reason,
+            Phrase reason,
             Corpus corpus,
             ScoredModel scored,
             Function<List<Example>, Model> learner,
@@ -155,7 +157,7 @@ public sealed interface Outcome {
      * @param objection why the model should not be saved; it is also among the warnings
      */
     record FineTuning(
-            String reason,
+            Phrase reason,
             Corpus corpus,
             ScoredModel scored,
             Function<List<Example>, Model> learner,
@@ -174,12 +176,12 @@ public sealed interface Outcome {
     /** The outcome of correcting only the topic filter. The model's manifest has its {@link TopicCounts}. */
     record CorrectedFilter(Corpus corpus, Split split, Model model) implements Outcome {
         @Override
-        public String reason() {
-            return "correcting the topic filter, because the labels are on whole articles";
+        public Phrase reason() {
+            return Phrase.of("correcting the topic filter, because the labels are on whole articles");
         }
 
         @Override
-        public List<String> warnings() {
+        public List<Problem> warnings() {
             return List.of();
         }
 
@@ -206,14 +208,14 @@ public sealed interface Outcome {
      * @param predictions lists the held-out predictions, which takes time
      */
     record MultiLabel(
-            String reason,
+            Phrase reason,
             MultiLabelCorpus data,
             Split split,
             MultiLabelClassifier classifier,
             List<Tried> tried,
             Tried chosen,
             Supplier<HeldOutPredictions> predictions,
-            List<String> warnings)
+            List<Problem> warnings)
             implements Outcome {
         public MultiLabel {
             tried = List.copyOf(tried);
@@ -267,14 +269,14 @@ public sealed interface Outcome {
 
     /** An outcome whose model stays in Tribuo's format. */
     record Tribuo(
-            String reason,
+            Phrase reason,
             Corpus corpus,
             Split split,
             TrainerSpec trainer,
             TribuoFit model,
             Evaluation evaluation,
             SortedMap<String, String> manifest,
-            List<String> warnings)
+            List<Problem> warnings)
             implements Outcome {
         public Tribuo {
             warnings = List.copyOf(warnings);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
@@ -28,7 +29,7 @@ import org.parasift.train.internal.tuning.GuessingCheck;
  *
  * @param model the model, fitted on all rows
  */
-public record ScoredModel(Split split, Evaluation evaluation, Model model, List<String> warnings) {
+public record ScoredModel(Split split, Evaluation evaluation, Model model, List<Problem> warnings) {
     /** With fewer rows, a warning says that the scores are unreliable. */
     private static final int ENOUGH_ROWS = 1000;
 
@@ -58,12 +59,14 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
         manifest.put("calibration", "that of the base model");
         // A model from scratch has this key, and a program must find it whichever model is saved.
         manifest.put("provenance.trainer.solver", manifest.getOrDefault("provenance.trainer.trainerType.type", "none"));
-        List<String> warnings = new ArrayList<>(dataWarnings(corpus));
+        List<Problem> warnings = new ArrayList<>(dataWarnings(corpus));
         if (split.folds() < 2) {
-            warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
+            warnings.add(Problem.of(
+                    "all articles form one group, so the scores are those of the model before fine-tuning."));
         }
         if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
-            warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
+            warnings.add(
+                    Problem.of("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs."));
         }
         return new ScoredModel(split, evaluation, tuned.withManifest(manifest), warnings);
     }
@@ -74,8 +77,8 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
     }
 
     /** Returns a copy with other warnings before its own. */
-    public ScoredModel warned(List<String> first) {
-        List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
+    public ScoredModel warned(List<Problem> first) {
+        List<Problem> all = Stream.concat(first.stream(), warnings.stream()).toList();
         return new ScoredModel(split, evaluation, model, all);
     }
 
@@ -117,7 +120,9 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
             return this;
         }
         Scores scores = evaluation.scores();
-        return warned(Stream.concat(GuessingCheck.warning(scores).stream(), missedLabels(scores).stream())
+        return warned(Stream.concat(
+                        GuessingCheck.warning(scores).stream(),
+                        missedLabels(scores).stream().map(Problem::of))
                 .toList());
     }
 
@@ -139,15 +144,15 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
     }
 
     /** Returns the warnings that depend only on the data. */
-    public static List<String> dataWarnings(Corpus corpus) {
-        List<String> warnings = new ArrayList<>();
+    public static List<Problem> dataWarnings(Corpus corpus) {
+        List<Problem> warnings = new ArrayList<>();
         int counted = corpus.counted().size();
         if (counted < ENOUGH_ROWS) {
-            warnings.add(counted + " " + (corpus.standalone() ? "texts" : "paragraphs")
-                    + " are too few to estimate performance on other data.");
+            warnings.add(Problem.of(counted + " " + (corpus.standalone() ? "texts" : "paragraphs")
+                    + " are too few to estimate performance on other data."));
         }
         if (corpus.replaced() > 0) {
-            warnings.add(corpus.replaced() + " malformed UTF-8 sequences were replaced by U+FFFD.");
+            warnings.add(Problem.of(corpus.replaced() + " malformed UTF-8 sequences were replaced by U+FFFD."));
         }
         return warnings;
     }

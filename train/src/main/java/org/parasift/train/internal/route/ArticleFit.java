@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -122,25 +123,27 @@ final class ArticleFit {
     }
 
     /** Returns caveats about articles that the base model has seen. */
-    List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+    List<Problem> warnings() {
+        List<Problem> warnings = new ArrayList<>();
         int articles = corpus.articles().size();
         if (knowsAllArticles) {
             String own = base.model().manifest().get("scores.f1.spam");
-            warnings.add("all articles trained the " + base.name() + " model, so neither it nor the fine-tuned model"
+            warnings.add(Problem.of("all articles trained the " + base.name()
+                    + " model, so neither it nor the fine-tuned model"
                     + " has a held-out score. Evaluate them on other articles."
                     + (own == null
                             ? ""
-                            : " The " + base.name() + " model's own cross-validation gave an F1 of " + own + "."));
+                            : " The " + base.name() + " model's own cross-validation gave an F1 of " + own + ".")));
         } else if (!known.isEmpty()) {
-            warnings.add(known.size() + " of " + articles + " articles trained the " + base.name()
-                    + " model; they are used for training but excluded from the comparison.");
+            warnings.add(Problem.of(known.size() + " of " + articles + " articles trained the " + base.name()
+                    + " model; they are used for training but excluded from the comparison."));
         }
         int seen = Sketches.of(base.development()).copies(corpus.articles()).size();
         if (seen > 0) {
             warnings.add(
-                    "the built-in model was developed with " + (seen == articles ? "these" : seen + " of these")
-                            + " articles (the seeds) in view, so its score and the fine-tuned score are optimistically biased.");
+                    Problem.of(
+                            "the built-in model was developed with " + (seen == articles ? "these" : seen + " of these")
+                                    + " articles (the seeds) in view, so its score and the fine-tuned score are optimistically biased."));
         }
         return warnings;
     }

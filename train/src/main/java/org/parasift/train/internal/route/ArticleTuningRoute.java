@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
@@ -83,7 +85,7 @@ final class ArticleTuningRoute implements Route<Outcome> {
                 ? objection(tuned, heldOut.tuned(), heldOut.tunedPolicy(), tunedFolds)
                 : objection(tuned, heldOut.scratch(), DecisionPolicy.STANDARD, scratchFolds);
         return new Outcome.FineTuning(
-                data.reason(),
+                Phrase.of(data.reason()),
                 data.corpus(),
                 chosen.warned(warnings(tuned, objection, isTuned)).finished(data.columns()),
                 data.named(isTuned ? tuned.learner() : settings.learner(options.seed())),
@@ -130,13 +132,14 @@ final class ArticleTuningRoute implements Route<Outcome> {
                         .toList()));
     }
 
-    private static List<String> warnings(ArticleFit tuned, Optional<String> objection, boolean isTuned) {
-        List<String> warnings = new ArrayList<>();
-        objection.ifPresent(found -> warnings.add(found + "."));
+    private static List<Problem> warnings(ArticleFit tuned, Optional<String> objection, boolean isTuned) {
+        List<Problem> warnings = new ArrayList<>();
+        objection.ifPresent(found -> warnings.add(Problem.of(found + ".")));
         warnings.addAll(tuned.warnings());
         if (!isTuned) {
-            warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
-                    + tuned.base().name() + " model removes. Check it on other articles.");
+            warnings.add(
+                    Problem.of("the model from scratch knows only your labels, and none of the boilerplate that the "
+                            + tuned.base().name() + " model removes. Check it on other articles."));
         }
         return warnings;
     }

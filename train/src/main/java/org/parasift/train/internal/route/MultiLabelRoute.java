@@ -14,6 +14,9 @@ import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -101,7 +104,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         progress.step("completing the model", steps - 1, steps);
         Tried chosen = tried.get(candidates.indexOf(best.candidate()));
         return new Outcome.MultiLabel(
-                REASON,
+                Phrase.of(REASON),
                 corpus,
                 split,
                 classifier(WordRanking.addTo(fit(split, best), corpus)),
@@ -126,11 +129,14 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         Corpus texts = corpus.texts();
         int labels = corpus.labels().size();
         if (labels == 0) {
-            throw CorpusChecks.invalid(texts, "no text has a label", "at least one; see --label-column");
+            throw CorpusChecks.invalid(
+                    texts, Problem.of("no text has a label", "at least one").see(Setting.LABEL_COLUMN));
         }
         if (labels > SparseWeights.MAX_LABELS) {
             throw CorpusChecks.invalid(
-                    texts, labels + " labels", "at most " + SparseWeights.MAX_LABELS + "; see --label-column");
+                    texts,
+                    Problem.of(labels + " labels", "at most " + SparseWeights.MAX_LABELS)
+                            .see(Setting.LABEL_COLUMN));
         }
         Split split = Split.byText(withUniformCells(), FOLDS, options.seed());
         if (split.folds() < 2) {
@@ -180,13 +186,15 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 Fitter.GOLDEN);
     }
 
-    private List<String> warnings(MultiLabelScores scores) {
-        List<String> warnings = new ArrayList<>();
+    private List<Problem> warnings(MultiLabelScores scores) {
+        List<Problem> warnings = new ArrayList<>();
         GuessingCheck.warning(scores).ifPresent(warnings::add);
-        warnings.add("the thresholds were chosen on these folds, so the scores are optimistically biased.");
+        warnings.add(Problem.of("the thresholds were chosen on these folds, so the scores are optimistically biased."));
         if (IntStream.range(0, corpus.size())
                 .allMatch(text -> corpus.labels(text).size() < 2)) {
-            warnings.add("no text has several labels. Put all labels of a text in one row, and see --label-separator.");
+            Phrase steps = Phrase.clauses(
+                    ", and ", Phrase.of("Put all labels of a text in one row"), Phrase.see(Setting.LABEL_SEPARATOR));
+            warnings.add(Problem.of("no text has several labels.").withRemedy(steps.plus(".")));
         }
         int[] support = MultiLabelValidation.support(corpus);
         List<String> rare = IntStream.range(0, support.length)
@@ -194,14 +202,17 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 .mapToObj(corpus.labels()::get)
                 .toList();
         if (!rare.isEmpty()) {
-            warnings.add(rare.size() + " of " + support.length + " labels, such as "
-                    + MalformedDataException.quote(rare.get(0)) + ", have fewer than " + FEW_TEXTS + " texts.");
+            warnings.add(Problem.of(rare.size() + " of " + support.length + " labels, such as "
+                    + MalformedDataException.quote(rare.get(0)) + ", have fewer than " + FEW_TEXTS + " texts."));
         }
         corpus.labels().stream()
                 .filter(label -> label.contains(MultiLabelCorpus.SEPARATOR))
                 .findFirst()
-                .ifPresent(label -> warnings.add("the label " + MalformedDataException.quote(label)
-                        + " contains ';', so use --label-separator or JSON output with predict."));
+                .ifPresent(label -> warnings.add(Problem.of("the label " + MalformedDataException.quote(label)
+                                + " contains ';', which parasift predict writes between labels.")
+                        .withRemedy(Phrase.of("Use JSON output, or ")
+                                .plus(Setting.LABEL_SEPARATOR)
+                                .plus("."))));
         warnings.addAll(ScoredModel.dataWarnings(corpus.texts()));
         return warnings;
     }

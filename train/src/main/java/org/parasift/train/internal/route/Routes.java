@@ -10,6 +10,9 @@ import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.ArticleLabels;
@@ -67,16 +70,16 @@ public final class Routes {
         }
         Optional<String> forTuning = options.fineTuningOption();
         boolean hasColumns = !ColumnFeatures.names(data.corpus()).isEmpty();
-        Optional<String> forScratch =
-                options.scratchOption().or(() -> hasColumns ? Optional.of("--feature-column") : Optional.empty());
-        if (forTuning.isPresent() && forScratch.isPresent()) {
-            throw new IllegalStateException(
-                    forTuning.get() + " applies to fine-tuning and cannot be combined with " + forScratch.get());
+        Optional<String> forScratch = options.scratchOption();
+        boolean isFromScratch = forScratch.isPresent() || hasColumns;
+        if (forTuning.isPresent() && isFromScratch) {
+            throw new IllegalStateException(forTuning.get() + " applies to fine-tuning and cannot be combined with "
+                    + forScratch.orElse("feature columns"));
         }
         Corpus corpus = data.corpus();
         boolean labelsArticles =
                 ArticleLabels.areOneClass(corpus) || (forTuning.isPresent() && ArticleLabels.nameTopics(corpus));
-        if (!labelsArticles || forScratch.isPresent() || options.staysInTribuoFormat()) {
+        if (!labelsArticles || isFromScratch || options.staysInTribuoFormat()) {
             CorpusChecks.trainable(corpus);
         }
         if (options.staysInTribuoFormat()) {
@@ -88,8 +91,9 @@ public final class Routes {
             }
             return new TribuoRoute(corpus, options);
         }
-        if (forScratch.isPresent()) {
-            return new ScratchRoute(data, options, "from scratch, because of the option " + forScratch.get());
+        if (isFromScratch) {
+            String cause = forScratch.map("the option "::concat).orElse("the feature columns");
+            return new ScratchRoute(data, options, Phrase.of("from scratch, because of " + cause));
         }
         Optional<CleaningLabels> pair = CleaningLabels.of(
                         corpus.labels(), options.labels().dropLabels())
@@ -102,18 +106,19 @@ public final class Routes {
             return new TopicRoute(corpus, options);
         }
         if (forTuning.isPresent()) {
-            throw CorpusChecks.invalid(
-                    corpus,
-                    (corpus.standalone() ? "single texts" : "articles") + " labelled "
-                            + String.join(", ", corpus.labels()),
-                    "the labels on-topic and spam, which " + forTuning.get()
-                            + " requires, or two others and --drop-label; to correct the topic filter, on-topic and off-topic");
+            String found = (corpus.standalone() ? "single texts" : "articles") + " labelled "
+                    + String.join(", ", corpus.labels());
+            Phrase expected = Phrase.of(
+                            "the labels on-topic and spam, which " + forTuning.get() + " requires, or two others and ")
+                    .plus(Setting.DROP_LABEL)
+                    .plus("; to correct the topic filter, on-topic and off-topic");
+            throw CorpusChecks.invalid(corpus, Problem.of(found).expecting(expected));
         }
+        Phrase advice = ArticleLabels.nameTopics(corpus) ? ArticleLabels.ADVICE : Phrase.none();
         return new ScratchRoute(
                 data,
                 options,
-                "from scratch, because " + causeOfScratch(corpus)
-                        + (ArticleLabels.nameTopics(corpus) ? "; " + ArticleLabels.ADVICE : ""));
+                Phrase.of("from scratch, because ").plus(Phrase.clauses("; ", causeOfScratch(corpus), advice)));
     }
 
     /**
@@ -177,12 +182,16 @@ public final class Routes {
     }
 
     /** Mentions cleaning only if the data may be meant for it. */
-    private static String causeOfScratch(Corpus corpus) {
+    private static Phrase causeOfScratch(Corpus corpus) {
         if (corpus.labels().size() > 2) {
-            return "there are more than two labels";
+            return Phrase.of("there are more than two labels");
         }
         boolean mayClean = !corpus.standalone() || corpus.labels().contains(CleaningLabels.STANDARD.spam());
-        return mayClean ? "no label is marked for removal (see --drop-label)" : "the labels are your own";
+        return mayClean
+                ? Phrase.of("no label is marked for removal (see ")
+                        .plus(Setting.DROP_LABEL)
+                        .plus(")")
+                : Phrase.of("the labels are your own");
     }
 
     /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */
@@ -196,10 +205,11 @@ public final class Routes {
                         !labels.isEmpty() && labels.stream().allMatch(label -> counts.getOrDefault(label, 0L) == 1))
                 .count();
         if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
+            String found = counts.size() + " labels for " + rows.size() + " rows, as in a column of ids";
+            Phrase columns = Phrase.clauses(" and ", Setting.LABEL_COLUMN, Setting.TEXT_COLUMN);
             throw CorpusChecks.invalid(
                     data.corpus(),
-                    counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
-                    "several rows per label; see --label-column and --text-column, or --anyway");
+                    Problem.of(found, "several rows per label").see(Phrase.clauses(", or ", columns, Setting.ANYWAY)));
         }
     }
 

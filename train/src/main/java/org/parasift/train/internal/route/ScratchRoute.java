@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -31,7 +34,7 @@ import org.parasift.train.internal.tuning.LabelOptions;
  *
  * @param reason says why this route applies
  */
-record ScratchRoute(TrainingData data, TrainingOptions options, String reason) implements Route<Outcome> {
+record ScratchRoute(TrainingData data, TrainingOptions options, Phrase reason) implements Route<Outcome> {
     // Progress counts the cross-validation as nine tenths of the work.
     private static final int CROSS_VALIDATION = 9;
     private static final int STEPS = 10;
@@ -69,23 +72,26 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
     }
 
     /** Says how to get a model that is safe for articles, if this one removes paragraphs. */
-    Optional<String> adviceOnCleaning() {
+    Optional<Problem> adviceOnCleaning() {
         List<String> labels = data.corpus().labels();
         List<String> named = options.labels().dropLabels();
         List<String> dropped = named.isEmpty() ? List.of("spam") : named;
         if (!labels.containsAll(dropped)) {
             return Optional.empty();
         }
-        List<String> steps = new ArrayList<>();
+        List<Phrase> steps = new ArrayList<>();
         if (labels.size() > 2) {
-            steps.add("merge the labels into two");
+            steps.add(Phrase.of("merge the labels into two"));
         }
         if (CleaningLabels.of(labels, named).isEmpty()) {
-            steps.add("train with --drop-label " + dropped.get(0));
+            steps.add(Phrase.of("train with ").plus(Setting.DROP_LABEL.with(dropped.getFirst())));
         }
-        options.scratchOption().ifPresent(option -> steps.add("omit " + option));
-        return Optional.of("a model from scratch can remove much of a story. For one that cleans articles safely, "
-                + String.join(" and ", steps) + ".");
+        options.scratchOption().ifPresent(option -> steps.add(Phrase.of("omit " + option)));
+        Phrase remedy = Phrase.of("For one that cleans articles safely, ")
+                .plus(Phrase.clauses(" and ", steps.toArray(Phrase[]::new)))
+                .plus(".");
+        return Optional.of(
+                Problem.of("a model from scratch can remove much of a story.").withRemedy(remedy));
     }
 
     private Scores scores(Candidate settings, Split split) {

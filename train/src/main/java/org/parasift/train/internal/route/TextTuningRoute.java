@@ -8,6 +8,9 @@ import java.util.concurrent.ForkJoinTask;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -105,8 +108,8 @@ final class TextTuningRoute implements Route<Outcome> {
         Optional<String> objection = objections
                 .reversedLabels(ofBase)
                 .or(() -> objections.worseOnTexts(new Change(ofBase, ofTuned), removed));
-        List<String> warnings = warnings(base, ofTuned, ofScratch);
-        objection.ifPresent(found -> warnings.add(0, found + "."));
+        List<Problem> warnings = warnings(base, ofTuned, ofScratch);
+        objection.ifPresent(found -> warnings.addFirst(Problem.of(found + ".")));
 
         Evaluation evaluation = Evaluation.of(labels, corpus, ofTuned, List.of(), tuned.policy());
         ScoredModel scored = data.named(
@@ -114,7 +117,7 @@ final class TextTuningRoute implements Route<Outcome> {
                         .withChoice(scratch.choice().lines())
                         .warned(warnings));
         return new Outcome.FineTuning(
-                data.reason(),
+                Phrase.of(data.reason()),
                 data.corpus(),
                 scored.finished(data.columns()),
                 data.named(tuner::fitTexts),
@@ -180,17 +183,19 @@ final class TextTuningRoute implements Route<Outcome> {
         return new Decisions(predicted.size(), correct, 0, 0, spam, rows.size() - spam);
     }
 
-    private List<String> warnings(StartingModel base, List<Prediction> ofTuned, List<Prediction> ofScratch) {
-        List<String> warnings = new ArrayList<>();
+    private List<Problem> warnings(StartingModel base, List<Prediction> ofTuned, List<Prediction> ofScratch) {
+        List<Problem> warnings = new ArrayList<>();
         if (!TrainedOn.files(base.model(), corpus).isEmpty()) {
-            warnings.add("this data trained the " + base.name()
-                    + " model, so its score and the fine-tuned score are optimistically biased.");
+            warnings.add(Problem.of("this data trained the " + base.name()
+                    + " model, so its score and the fine-tuned score are optimistically biased."));
         }
         if (counts(ofScratch).f1() > counts(ofTuned).f1()
                 && PairedComparison.of(labels, ofTuned, ofScratch, SamplingUnits.of(corpus), options.seed())
                         .isClear()) {
-            warnings.add("the model from scratch labels these texts clearly better. If you do not need to clean"
-                    + " articles, train with --from-scratch.");
+            warnings.add(Problem.of("the model from scratch labels these texts clearly better.")
+                    .withRemedy(Phrase.of("If you do not need to clean articles, train with ")
+                            .plus(Setting.FROM_SCRATCH)
+                            .plus(".")));
         }
         return warnings;
     }

@@ -3,6 +3,8 @@ package org.parasift.train.internal.route;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.data.CorpusChecks;
@@ -28,8 +30,8 @@ record TopicRoute(Corpus corpus, TrainingOptions options) implements Route<Outco
         if (!options.labels().thresholds().isEmpty()) {
             throw CorpusChecks.invalid(
                     corpus,
-                    "a threshold for a label on whole articles",
-                    "a threshold of the topic filter; see --topic-threshold");
+                    Problem.of("a threshold for a label on whole articles", "a threshold of the topic filter")
+                            .see(Setting.TOPIC_THRESHOLD));
         }
         progress.step("correcting the topic filter", 1, STEPS);
         Model model = new FineTuner(base.model(), options.seed()).fitTopic(corpus);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.SortedMap;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -43,7 +45,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
     public Outcome.Tribuo train(Progress progress) {
         TrainerSpec.Tribuo trainer = (TrainerSpec.Tribuo) options.trainers().get(0);
         TrainerConfig config = trainer.config();
-        List<String> warnings = new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>();
         Recipe recipe = recipe(warnings);
         Split split = options.split(corpus);
         List<String> labels = corpus.labels();
@@ -52,8 +54,9 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
             progress.step("fold " + (fold + 1) + " of " + split.folds(), fold, split.folds() + 1);
             List<Example> train = split.train(fold);
             if (!CrossValidator.canTrain(train)) {
-                warnings.add("fold " + (fold + 1) + " leaves fewer than two labels to train on, so it is scored with a"
-                        + " constant prediction.");
+                warnings.add(Problem.of(
+                        "fold " + (fold + 1) + " leaves fewer than two labels to train on, so it is scored with a"
+                                + " constant prediction."));
                 return Fold.constant(train, labels, split.test(fold)).predictions();
             }
             return new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold));
@@ -62,24 +65,25 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
                 ThresholdChoice.of(folds, labels, options.labels().suitedTo(corpus));
         Evaluation evaluation = Evaluation.of(labels, corpus, thresholds.predictions());
         DetachedThresholds detached = new DetachedThresholds(thresholds, labels);
-        detached.warning(folds).ifPresent(warnings::add);
+        detached.warning(folds).map(Problem::of).ifPresent(warnings::add);
         GuessingCheck.warning(evaluation.scores()).ifPresent(warnings::add);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
         if (model.isPruned()) {
-            warnings.add("trained on at most the " + TribuoFit.MAX_CART_FEATURES + " most frequent features, because"
-                    + " Tribuo's CART trainer is very slow with more.");
+            warnings.add(Problem.of("trained on at most the " + TribuoFit.MAX_CART_FEATURES
+                    + " most frequent features, because" + " Tribuo's CART trainer is very slow with more."));
         }
         if (!model.hasProbabilities()) {
-            warnings.add("the model outputs margins or votes, not probabilities; metrics that need probabilities use"
-                    + " their softmax.");
+            warnings.add(Problem.of(
+                    "the model outputs margins or votes, not probabilities; metrics that need probabilities use"
+                            + " their softmax."));
         }
         SortedMap<String, String> manifest =
                 TrainingManifest.of(corpus, split, evaluation, recipe, trainer, options.seed());
         manifest.put("calibration", "none");
         manifest.putAll(detached.manifest());
         manifest.putAll(model.provenance());
-        return new Outcome.Tribuo(REASON, corpus, split, trainer, model, evaluation, manifest, warnings);
+        return new Outcome.Tribuo(Phrase.of(REASON), corpus, split, trainer, model, evaluation, manifest, warnings);
     }
 
     /** Only one recipe can be tried, so the layout is used only if the labels say that the rows are paragraphs. */
@@ -88,7 +92,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
                 !corpus.standalone() && corpus.labels().stream().anyMatch(CleaningLabels::namesStory));
     }
 
-    private Recipe recipe(List<String> warnings) {
+    private Recipe recipe(List<Problem> warnings) {
         Recipe given = options.recipes().isEmpty()
                 ? defaultRecipe()
                 : options.recipes().get(0).recipe();
@@ -96,7 +100,8 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
                 options.vectors().map(table -> given.withVectors(table, true)).orElse(given);
         Weighting weighting = recipe.weighting();
         if (weighting.idf()) {
-            warnings.add("trained without the recipe's IDF weights, which a Tribuo model file does not store.");
+            warnings.add(
+                    Problem.of("trained without the recipe's IDF weights, which a Tribuo model file does not store."));
         }
         return recipe.with(new Weighting(weighting.tf(), false, weighting.l2()));
     }

@@ -11,6 +11,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -201,20 +202,21 @@ public record LinearTraining(
         return IntStream.range(0, split.folds()).filter(fold -> !CrossValidator.canTrain(split.train(fold)));
     }
 
-    private List<String> warnings(int tried) {
-        List<String> warnings = new ArrayList<>();
+    private List<Problem> warnings(int tried) {
+        List<Problem> warnings = new ArrayList<>();
         if (tried > 1) {
-            warnings.add("the settings were chosen among " + tried
-                    + " on these folds, so the scores are optimistically biased.");
+            warnings.add(Problem.of("the settings were chosen among " + tried
+                    + " on these folds, so the scores are optimistically biased."));
         }
         if (split.folds() < 2) {
             warnings.add(
-                    "all " + corpus.articles().size()
-                            + " articles form one group, so nothing could be held out; the scores are those of a constant prediction.");
+                    Problem.of(
+                            "all " + corpus.articles().size()
+                                    + " articles form one group, so nothing could be held out; the scores are those of a constant prediction."));
         } else {
             constantFolds()
-                    .forEach(fold -> warnings.add("fold " + (fold + 1)
-                            + " holds out all rows of a label, so its scores are those of a constant prediction."));
+                    .forEach(fold -> warnings.add(Problem.of("fold " + (fold + 1)
+                            + " holds out all rows of a label, so its scores are those of a constant prediction.")));
         }
         warnings.addAll(ScoredModel.dataWarnings(corpus));
         return warnings;

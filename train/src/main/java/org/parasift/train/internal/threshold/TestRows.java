@@ -6,6 +6,8 @@ import java.util.TreeSet;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.data.CorpusChecks;
@@ -44,7 +46,8 @@ public record TestRows(Corpus corpus, List<Example> rows, List<String> excluded,
 
     private static TestRows of(Corpus corpus, List<String> leaked, boolean hasTrainingFile) {
         if (corpus.counted().isEmpty()) {
-            throw CorpusChecks.invalid(corpus, "no labelled row", "at least one; see --label-column");
+            throw CorpusChecks.invalid(
+                    corpus, Problem.of("no labelled row", "at least one").see(Setting.LABEL_COLUMN));
         }
         List<Example> rows = TrainedOn.unseen(corpus, leaked);
         boolean isKnown = leaked.isEmpty()

@@ -2,6 +2,7 @@ package org.parasift.train.internal.topic;
 
 import java.util.List;
 import org.parasift.classify.Model;
+import org.parasift.io.internal.problem.Problem;
 
 /**
  * A model with a user's own topic, and its cross-validation.
@@ -21,7 +22,7 @@ public record OwnTopicModel(
         int support,
         OperatingPoint selected,
         List<OperatingPoint> points,
-        List<String> warnings) {
+        List<Problem> warnings) {
     public OwnTopicModel {
         points = List.copyOf(points);
         warnings = List.copyOf(warnings);

@@ -18,6 +18,9 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Corpus;
@@ -99,7 +102,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
                 .withThresholds(selected.threshold(), RecallThreshold.EVEN);
         Model model =
                 ModelImpl.of(base).withManifest(manifest).withNewsTopic(topic).withGolden(Fitter.GOLDEN);
-        List<String> warnings = new ArrayList<>(languageWarning(topic).stream().toList());
+        List<Problem> warnings =
+                new ArrayList<>(languageWarning(topic).map(Problem::of).stream().toList());
         if (!topic.languages().isEmpty()) {
             warnings.addAll(warnings(heldOut, selected));
         }
@@ -176,33 +180,39 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
         return Optional.of("articles in " + which + " are kept as not-checked, because " + cause + ".");
     }
 
-    private List<String> warnings(HeldOutTopics heldOut, OperatingPoint selected) {
-        List<String> warnings = new ArrayList<>();
+    private List<Problem> warnings(HeldOutTopics heldOut, OperatingPoint selected) {
+        List<Problem> warnings = new ArrayList<>();
         int onTopic = heldOut.articles(true);
         int offTopic = heldOut.articles(false);
         if (Math.min(onTopic, offTopic) < ENOUGH_ARTICLES) {
-            warnings.add(onTopic + " on-topic and " + offTopic
+            warnings.add(Problem.of(onTopic + " on-topic and " + offTopic
                     + " off-topic articles are too few for a reliable filter; label at least " + ENOUGH_ARTICLES
-                    + " of each.");
+                    + " of each."));
         }
         if (recall.isPresent() && !selected.supported()) {
-            warnings.add(heldOut.support() + " distinct on-topic articles cannot support a recall of "
+            warnings.add(Problem.of(heldOut.support() + " distinct on-topic articles cannot support a recall of "
                     + NumberFormats.plain(selected.recall()) + ", which requires "
                     + RecallThreshold.articlesFor(selected.recall())
-                    + "; the threshold is extrapolated, and may miss that recall.");
+                    + "; the threshold is extrapolated, and may miss that recall."));
         }
         if (Binomial.upperBound(onTopic - selected.lost(), onTopic, 0.95) < selected.recall()) {
-            warnings.add("the held-out recall is clearly below its target; check the labels, or raise --recall.");
+            warnings.add(Problem.of("the held-out recall is clearly below its target.")
+                    .withRemedy(Phrase.of("Check the labels, or raise ")
+                            .plus(Setting.RECALL)
+                            .plus(".")));
         }
         if (2 * selected.offTopicKept() > offTopic) {
-            warnings.add(
-                    "the filter keeps most off-topic articles; add examples, check the labels, or lower --recall.");
+            warnings.add(Problem.of("the filter keeps most off-topic articles.")
+                    .withRemedy(Phrase.of("Add examples, check the labels, or lower ")
+                            .plus(Setting.RECALL)
+                            .plus(".")));
         }
         int unchecked = heldOut.unchecked();
         if (unchecked > 0) {
             warnings.add(
-                    unchecked
-                            + " of the articles are too short or in a language that the filter does not check; such articles are always kept.");
+                    Problem.of(
+                            unchecked
+                                    + " of the articles are too short or in a language that the filter does not check; such articles are always kept."));
         }
         return warnings;
     }

@@ -3,6 +3,9 @@ package org.parasift.train.internal.tuning;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 
@@ -14,12 +17,12 @@ public final class GuessingCheck {
     /** The standard errors by which the agreement must exceed chance. */
     private static final double SIGNIFICANT = 1.96;
 
-    private static final String WARNING = "THIS MODEL DOES NO BETTER THAN GUESSING. ";
+    private static final String WARNING = "THIS MODEL DOES NO BETTER THAN GUESSING.";
 
     private GuessingCheck() {}
 
     /** Returns the warning for a model that gives each text one label. */
-    public static Optional<String> warning(Scores scores) {
+    public static Optional<Problem> warning(Scores scores) {
         long rows = scores.perLabel().values().stream()
                 .mapToLong(Scores.PerLabel::support)
                 .sum();
@@ -40,7 +43,7 @@ public final class GuessingCheck {
     }
 
     /** Returns the warning for a model that gives each text any number of labels. */
-    public static Optional<String> warning(MultiLabelScores scores) {
+    public static Optional<Problem> warning(MultiLabelScores scores) {
         double texts = scores.texts();
         double excess = 0;
         double variance = 0;
@@ -59,12 +62,18 @@ public final class GuessingCheck {
         return excess > 1e-9 + SIGNIFICANT * Math.sqrt(Math.max(0, variance));
     }
 
-    private static String causes(int labels, long rows) {
+    private static Problem causes(int labels, long rows) {
+        Phrase columns = Phrase.clauses(" and ", Setting.TEXT_COLUMN, Setting.LABEL_COLUMN);
         if (labels > 2 && 2L * labels > rows) {
-            return WARNING + "There are " + labels + " labels for " + rows
-                    + " rows, so the text and label columns may be swapped; see --text-column and --label-column.";
+            String cause =
+                    "There are " + labels + " labels for " + rows + " rows, so the texts and labels may be swapped.";
+            return Problem.of(WARNING + " " + cause)
+                    .withRemedy(Phrase.of("See ").plus(columns).plus("."));
         }
-        return WARNING + "Check that --text-column and --label-column name the right columns, that each label is in"
-                + " the row of its text, and that each label has ten or more varied examples.";
+        Phrase checks = Phrase.clauses(
+                ", ",
+                Phrase.of("that ").plus(columns).plus(" name the right columns"),
+                Phrase.of("that each label belongs to its text, and that each label has ten or more varied examples"));
+        return Problem.of(WARNING).withRemedy(Phrase.of("Check ").plus(checks).plus("."));
     }
 }

@@ -1,85 +1,52 @@
 package org.parasift.train.internal.wording;
 
-import static org.parasift.io.internal.stream.Rewording.literal;
-import static org.parasift.io.internal.stream.Rewording.rule;
+import java.util.Optional;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.io.internal.problem.Wording;
 
-import org.parasift.io.internal.stream.Rewording;
+/** Names the settings for a Java program that trains or evaluates, as in {@code CsvColumns.withLabel("topic")}. */
+public enum JavaWording implements Wording {
+    /** For data from files. */
+    FILES,
+    /** For lists of texts and labels, which have no columns or cells. */
+    LISTS;
 
-/**
- * Rewords a message for a Java program. Each message is written once, with the options of the command line, and passes
- * through here on its way out of the library: {@code see --label-column} becomes {@code see CsvColumns.withLabel}.
- */
-public final class JavaWording {
-    /** A phrase precedes the option that it starts with. */
-    private static final Rewording RULES = new Rewording(
-            // Options that Java has.
-            rule(
-                    "train with --drop-label (.+?)(?= and omit |\\.$)",
-                    it -> "call Training.dropLabels(\"" + it.group(1) + "\")"),
-            rule("--drop-label", "Training.dropLabels"),
-            rule("train with --from-scratch", "call Training.fromScratch()"),
-            rule("pass -m built-in", "call Training.startFrom"),
-            rule("--anyway", "Training.anyway()"),
-            rule("--multi-label", "Training.ofMultiLabel"),
-            rule(
-                    "numbers: --text-column (\\d+)(?: --label-column (\\d+|N))?",
-                    it -> "numbers: CsvColumns.USUAL.withText(" + literal(it.group(1)) + ")"
-                            + (it.group(2) == null ? "" : ".withLabel(" + literal(it.group(2)) + ")")),
-            column("--text-(?:column|field)", "withText"),
-            column("--label-column", "withLabel"),
-            column("--article-column", "withArticle"),
-            column("--paragraph-column", "withParagraph"),
-            column("--kind-column", "withKind"),
-            column("--sure-column", "withSure"),
-            column("--site-column", "withSite"),
-            rule("--encoding windows-1252", "CorpusOptions.withEncoding(Charset.forName(\"windows-1252\"))"),
-            rule("--encoding", "CorpusOptions.withEncoding"),
-            rule("--lenient", "CorpusOptions.withLenient"),
-            rule("--na-is-label", "CorpusOptions.withNaAsLabel"),
-            rule("--largest-record", "CorpusOptions.withLargestRecord"),
-            // Advice that a program cannot follow.
-            rule(" \\(--strict refuses such (?:rows|files)\\)|, --strict refuses such rows", ""),
-            rule("; see --largest-ratio", ""),
-            rule(", and see --label-separator", ""),
-            rule(
-                    ", so use --label-separator or JSON output with predict",
-                    ", which parasift predict writes between labels"),
-            // An argument in Java.
-            rule("that --label-separator names", "given to MultiLabelCorpus.read"),
-            rule("--label-separator", "the separator of MultiLabelCorpus.read"));
-
-    private static final String COLUMNS = "--(?:text|label)-column(?: and --(?:text|label)-column)?";
-
-    /** Lists of texts and labels have no columns or cells. */
-    private static final Rewording FOR_LISTS = new Rewording(
-            rule(
-                    "that " + COLUMNS + " name the right columns, that each label is in the row of its text",
-                    "that each label is at the index of its text"),
-            rule("text and label columns may be swapped; see " + COLUMNS, "texts and labels may be swapped"),
-            rule("; see " + COLUMNS + ", or", "; see"),
-            rule("; see (?:" + COLUMNS + "|--label-separator)", ""));
-
-    private JavaWording() {}
-
-    /** Returns the message, which does not start with a file name, with Java's methods in place of the options. */
-    public static String of(String message) {
-        return RULES.of(message);
+    @Override
+    public Optional<String> name(Setting setting, Optional<Phrase.Value> value) {
+        Optional<String> string = value.map(given -> Quoting.literal(given.text()));
+        return switch (setting) {
+            case DROP_LABEL -> method("Training.dropLabels", string);
+            case FROM_SCRATCH -> Optional.of("Training.fromScratch()");
+            case STARTING_MODEL -> Optional.of("Training.startFrom");
+            case ANYWAY -> Optional.of("Training.anyway()");
+            case MULTI_LABEL -> Optional.of("Training.ofMultiLabel");
+            case JVM_OPTION -> value.map(given -> "java " + given.text());
+            default -> this == FILES ? ofReading(setting, string) : Optional.empty();
+        };
     }
 
-    /** Does the same for a message that starts with a file name. */
-    public static String afterPlace(String message) {
-        return RULES.afterPlace(message);
+    private static Optional<String> ofReading(Setting setting, Optional<String> string) {
+        return switch (setting) {
+            case TEXT_COLUMN, TEXT_FIELD -> method("CsvColumns.withText", string);
+            case LABEL_COLUMN -> method("CsvColumns.withLabel", string);
+            case ARTICLE_COLUMN -> method("CsvColumns.withArticle", string);
+            case PARAGRAPH_COLUMN -> method("CsvColumns.withParagraph", string);
+            case KIND_COLUMN -> method("CsvColumns.withKind", string);
+            case SURE_COLUMN -> method("CsvColumns.withSure", string);
+            case SITE_COLUMN -> method("CsvColumns.withSite", string);
+            case FEATURE_COLUMN -> method("CsvColumns.withFeatures", string);
+            case ENCODING -> method("CorpusOptions.withEncoding", string.map(name -> "Charset.forName(" + name + ")"));
+            case LENIENT -> Optional.of("CorpusOptions.withLenient");
+            case NA_IS_LABEL -> Optional.of("CorpusOptions.withNaAsLabel");
+            case LARGEST_RECORD -> Optional.of("CorpusOptions.withLargestRecord");
+            case LABEL_SEPARATOR -> Optional.of("the separator of MultiLabelCorpus.read");
+            default -> Optional.empty();
+        };
     }
 
-    /** Removes the advice on columns from a message about lists. Other options stay, for {@link #of} to replace. */
-    public static String withoutColumns(String message) {
-        return FOR_LISTS.of(message);
-    }
-
-    /** Replaces an option with a method, and any value that follows it with the argument. */
-    private static Rewording.Rule column(String option, String method) {
-        return rule(
-                option + "(?: (" + Rewording.QUOTED + "|\"\"|\\d+))?",
-                it -> "CsvColumns." + method + (it.group(1) == null ? "" : "(" + literal(it.group(1)) + ")"));
+    private static Optional<String> method(String name, Optional<String> argument) {
+        return Optional.of(name + argument.map(given -> "(" + given + ")").orElse(""));
     }
 }

@@ -86,7 +86,7 @@ class ReportTest {
                 result.model(),
                 findings,
                 Optional.of(curve),
-                result.warnings(),
+                result.warnings().stream().map(String::valueOf).toList(),
                 command);
     }
 

@@ -286,7 +286,7 @@ class ArticleTuningRouteTest {
         Model once = new FineTuner(base(), 1).fit(corpus(labelled(POLITICS, 0, 5, true)));
         Outcome.FineTuning partly = run(once, corpus(labelled(POLITICS, 2, 9, true)));
         assertThat(partly.evaluation().scored()).isEqualTo(16);
-        assertThat(partly.warnings()).anyMatch(text -> text.startsWith("3 of 7 articles trained"));
+        assertThat(partly.warnings()).map(String::valueOf).anyMatch(text -> text.startsWith("3 of 7 articles trained"));
         Model twice = partly.model();
         assertThat(kept(twice, POLITICS)).isEqualTo(2);
         assertThat(TrainedOn.leaked(ParagraphClassifier.of(twice), corpus(labelled(POLITICS, 0, 12, true))))

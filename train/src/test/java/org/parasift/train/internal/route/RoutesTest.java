@@ -47,7 +47,7 @@ class RoutesTest {
 
         assertThat(route.getClass().getSimpleName()).isEqualTo(expected);
         String given = route instanceof ScratchRoute scratch
-                ? scratch.adviceOnCleaning().orElse("")
+                ? scratch.adviceOnCleaning().map(String::valueOf).orElse("")
                 : "";
         assertThat(given).contains(advice);
         assertThat(given.isEmpty()).isEqualTo(advice.isEmpty());

@@ -96,8 +96,13 @@ class ScratchRouteTest {
         assertThat(result.split().folds()).isEqualTo(4);
         assertThat(result.evaluation().scored()).isEqualTo(99);
         assertThat(result.evaluation().scores().accuracy()).isGreaterThan(0.75);
-        assertThat(result.warnings()).hasSize(2).first().asString().startsWith("a model from scratch can remove");
-        assertThat(result.warnings().get(1)).startsWith("99 paragraphs are too few");
+        assertThat(result.warnings())
+                .map(String::valueOf)
+                .hasSize(2)
+                .first()
+                .asString()
+                .startsWith("a model from scratch can remove");
+        assertThat(result.warnings().get(1).toString()).startsWith("99 paragraphs are too few");
         assertThat(steps).startsWith("cross-validating", "fold 1 of 4").endsWith("completing the model");
         JsonNode metrics = new ObjectMapper().readTree(files.metrics().toFile());
         assertThat(metrics.get("scored").asInt()).isEqualTo(99);
@@ -152,7 +157,11 @@ class ScratchRouteTest {
         Outcome.SingleLabel result = Runs.train(data, options, Progress.NONE);
         assertThat(result.evaluation().scores().labels()).containsExactly("sport", "tech", "world");
         assertThat(result.evaluation().scores().accuracy()).isEqualTo(1);
-        assertThat(result.warnings()).singleElement().asString().startsWith("90 texts are too few");
+        assertThat(result.warnings())
+                .map(String::valueOf)
+                .singleElement()
+                .asString()
+                .startsWith("90 texts are too few");
         Evaluation again = Evaluation.of(reloaded(result), CorpusReader.readCsv(csv, columns));
         assertThat(again.scores().accuracy()).isEqualTo(1);
         Outcome.SingleLabel compact = Runs.train(data, options.maxFeatures(20), Progress.NONE);
@@ -224,6 +233,7 @@ class ScratchRouteTest {
         Outcome.SingleLabel result = Runs.fromScratch(csv);
         assertThat(result.evaluation().scores().accuracy()).isZero();
         assertThat(result.warnings())
+                .map(String::valueOf)
                 .anyMatch(warning -> warning.equals(
                         "fold 1 holds out all rows of a label, so its scores are those of a constant prediction."));
     }
@@ -276,6 +286,7 @@ class ScratchRouteTest {
                 "article,paragraph,label,text\na,0,spam,follow us\na,1,on-topic,It rained.\n");
         Outcome.SingleLabel result = Runs.fromScratch(csv);
         assertThat(result.warnings())
+                .map(String::valueOf)
                 .anyMatch(warning -> warning.startsWith("all 1 articles form one group, so nothing could be held out")
                         && warning.endsWith("those of a constant prediction."));
     }

@@ -40,7 +40,7 @@ class CandidatesTest {
         assertThat(result.choice().tried()).hasSize(1);
         assertThat(result.metrics().at("/choice/0/recipe").asText()).isEqualTo("texts+vectors");
         assertThat(result.metrics().at("/choice/0/folds").asInt()).isEqualTo(5);
-        assertThat(result.warnings()).noneMatch(warning -> warning.contains("chosen among"));
+        assertThat(result.warnings()).map(String::valueOf).noneMatch(warning -> warning.contains("chosen among"));
     }
 
     @ParameterizedTest
@@ -118,7 +118,7 @@ class CandidatesTest {
                 .containsEntry("trainer", choice.best().trainer().toString())
                 .containsEntry("choice.001", choice.lines().get(0))
                 .containsKey("choice.004");
-        assertThat(result.warnings()).anyMatch(warning -> warning.contains("chosen among 4"));
+        assertThat(result.warnings()).map(String::valueOf).anyMatch(warning -> warning.contains("chosen among 4"));
         assertThat(Files.readString(Runs.save(result, folder.resolve("m.psm")).metrics()))
                 .contains("\"chosen\" : true", "\"recipe\" : \"texts\"");
     }

@@ -2,38 +2,57 @@ package org.parasift.train.internal.wording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.ReadOptionsWording;
+import org.parasift.io.internal.problem.Setting;
+import org.parasift.train.Training;
+import org.parasift.train.corpus.CorpusOptions;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.MultiLabelCorpus;
 
 class JavaWordingTest {
+    private static final Pattern CALL = Pattern.compile("([A-Z]\\w+)\\.([a-z]\\w+)");
+
+    private static final Map<String, Class<?>> TYPES = Map.of(
+            "Training", Training.class,
+            "CsvColumns", CsvColumns.class,
+            "CorpusOptions", CorpusOptions.class,
+            "MultiLabelCorpus", MultiLabelCorpus.class,
+            "ReadOptions", ReadOptions.class);
+
     @ParameterizedTest
-    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
-            train with --drop-label spam.                        => call Training.dropLabels("spam").
-            train with --drop-label ad and $1 and omit trainer.  => call Training.dropLabels("ad and $1") and omit trainer.
-            which is spam (see --drop-label)                     => which is spam (see Training.dropLabels)
-            train with --from-scratch.                           => call Training.fromScratch().
-            see --text-column, or --anyway                       => see CsvColumns.withText, or Training.anyway()
-            numbers: --text-column 2 --label-column 1            => numbers: CsvColumns.USUAL.withText("2").withLabel("1")
-            skipped a blank text (--strict refuses such rows)    => skipped a blank text
-            no label (--multi-label reads them, --strict refuses such rows) => no label (Training.ofMultiLabel reads them)
-            a; see --encoding, or replace them with --lenient    => a; see CorpusOptions.withEncoding, or replace them with CorpusOptions.withLenient
-            one text per row, which --article-column "" selects  => one text per row, which CsvColumns.withArticle("") selects
-            a label looks like several; see --label-separator    => a label looks like several; see the separator of MultiLabelCorpus.read
-            (possible decompression bomb; see --largest-ratio)   => (possible decompression bomb)
-            Put them in one row, and see --label-separator.      => Put them in one row.
-            label a test set with 'parasift label --blind'       => label a test set with 'parasift label --blind'
-            (see --largest-record)                               => (see CorpusOptions.withLargestRecord)
-            label '--anyway', read as 'see --anyway'             => label '--anyway', read as 'see --anyway'
-            label 'it's --lenient too'; see --lenient            => label 'it's --lenient too'; see CorpusOptions.withLenient
-            label 'the dogs' --lenient day'; see --lenient       => label 'the dogs' --lenient day'; see CorpusOptions.withLenient
-            the model's rows; see --lenient, or 'a'              => the model's rows; see CorpusOptions.withLenient, or 'a'
-            a--lenient --lenient2 --lenient.csv                  => a--lenient --lenient2 --lenient.csv
-            labelled --anyway, --lenient (see --drop-label)      => labelled --anyway, --lenient (see Training.dropLabels)
-            a label of the model: --anyway, b                    => a label of the model: --anyway, b
-            train with --drop-label --anyway.                    => call Training.dropLabels("--anyway").
-            (--text-column '--lenient' reads that)               => (CsvColumns.withText("--lenient") reads that)
-            """)
-    void optionsBecomeMethods(String message, String inJava) {
-        assertThat(JavaWording.of(message)).isEqualTo(inJava);
+    @EnumSource(Setting.class)
+    void everyMethodThatIsAdvisedExists(Setting setting) {
+        String advice = setting.text(JavaWording.FILES) + " " + setting.text(ReadOptionsWording.JAVA);
+        assertThat(advice).doesNotContain("--");
+        for (Matcher call = CALL.matcher(advice); call.find(); ) {
+            assertThat(TYPES.get(call.group(1)).getMethods())
+                    .extracting(Method::getName)
+                    .contains(call.group(2));
+        }
+    }
+
+    @Test
+    void valuesBecomeArguments() {
+        assertThat(Setting.DROP_LABEL.with("ad").text(JavaWording.FILES)).isEqualTo("Training.dropLabels(\"ad\")");
+        assertThat(Setting.ENCODING.with("windows-1252").text(JavaWording.FILES))
+                .isEqualTo("CorpusOptions.withEncoding(Charset.forName(\"windows-1252\"))");
+    }
+
+    @Test
+    void listsHaveNoColumns() {
+        Phrase advice = Phrase.see(Setting.LABEL_COLUMN, Setting.ANYWAY);
+        assertThat(advice.text(JavaWording.FILES)).isEqualTo("see CsvColumns.withLabel and Training.anyway()");
+        assertThat(advice.text(JavaWording.LISTS)).isEqualTo("see Training.anyway()");
+        assertThat(Phrase.see(Setting.LABEL_COLUMN).in(JavaWording.LISTS)).isEqualTo(Optional.empty());
     }
 }

@@ -1,0 +1,17 @@
+package org.parasift.io.internal.problem;
+
+import java.util.Optional;
+
+/** The names that one front end, such as the command line or a Java API, has for the settings. */
+public interface Wording {
+    /** For a reader that users cannot configure. */
+    Wording NO_SETTINGS = (_, _) -> Optional.empty();
+
+    /** Returns how a user gives a setting, or empty if this front end does not have it. */
+    Optional<String> name(Setting setting, Optional<Phrase.Value> value);
+
+    /** Joins two settings that are given at once. */
+    default String both(String first, String second) {
+        return first + " and " + second;
+    }
+}
