@@ -105,8 +105,14 @@ class RepeatsTest {
             strings = {
                 "Country\nPatrols\nPeru\nResumed\nResumed\nEcuador\nSuspended\n",
                 "Exporter\nImporter\nUnited States of America\nUnited States of America\n",
-                "Exchange of all prisoners held since the border war\nSupports\nSupports\n"
-                        + "Joint patrols on both banks of the river Zarumilla\nOpposes\nOpposes\n",
+                """
+                Exchange of all prisoners held since the border war
+                Supports
+                Supports
+                Joint patrols on both banks of the river Zarumilla
+                Opposes
+                Opposes
+                """,
                 "12\n12\n",
                 "Will both of you sign the agreement?\nWe will.\nWe will.\n",
                 "| Crossing | State |\n|---|---|\n| Huaquillas | open |\n| Huaquillas | open |\n"
