@@ -435,3 +435,9 @@ def test_cells_that_join_labels_are_not_taken_silently():
     tagger = TextClassifier(recipe="words").fit(texts, [cell.split(";") for cell in cells])
     with pytest.raises(ValueError, match="expected a list of labels"):
         tagger.score(texts, cells)
+
+
+def test_an_error_advises_python_arguments_and_no_columns():
+    texts = [f"Report number {number} on the talks." for number in range(12)]
+    with pytest.raises(parasift.ProcessError, match=r"several rows per label; see anyway=True\)"):
+        parasift.TextClassifier().fit(texts, [f"id{number}" for number in range(12)])

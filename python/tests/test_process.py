@@ -121,7 +121,7 @@ def test_rejected_options_give_the_message_of_the_process(options, message):
 
 def test_java_options_are_used(cleaner, monkeypatch):
     monkeypatch.setenv("PARASIFT_JAVA_OPTS", "-XX:+UseParallelGC -Xmx256m")
-    with pytest.raises(parasift.RecordError, match="--largest-record"):
+    with pytest.raises(parasift.RecordError, match="see largest_record"):
         cleaner.clean("x" * (9 << 20))
 
 
@@ -214,7 +214,7 @@ def test_thousands_of_failures_do_not_fill_standard_error():
         results = list(cleaner.clean_many([TALKS * 4] * 5000 + [TALKS * 9000, TALKS], errors="keep"))
         assert [result.outcome for result in results] == ["error"] * 5001 + ["usual"]
         assert results[0].text == TALKS * 4
-        with pytest.raises(parasift.RecordError, match=r"^(?!standard input).*--largest-record"):
+        with pytest.raises(parasift.RecordError, match=r"^(?!standard input).*see largest_record"):
             cleaner.clean(TALKS * 9000)
 
 

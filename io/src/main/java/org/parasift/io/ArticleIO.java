@@ -175,11 +175,11 @@ public final class ArticleIO {
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {
-            InputDocument document = documents.nextWithSource();
-            out.append(array.next(
-                    document instanceof InputDocument.Text text
-                            ? records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH)
-                            : records.of((InputDocument.Failed) document, PredictionUnit.PARAGRAPH)));
+            String predictions = switch (documents.nextWithSource()) {
+                case InputDocument.Text text -> records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH);
+                case InputDocument.Failed failure -> records.of(failure, PredictionUnit.PARAGRAPH);
+            };
+            out.append(array.next(predictions));
         }
         out.append(array.end());
     }

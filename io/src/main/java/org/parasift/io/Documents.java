@@ -29,10 +29,10 @@ public final class Documents implements Iterator<Document>, Closeable {
 
     @Override
     public Document next() {
-        InputDocument next = nextWithSource();
-        return next instanceof InputDocument.Failed failed
-                ? new Document.Failed(failed.id(), failed.reason())
-                : new RecordText((InputDocument.Text) next);
+        return switch (nextWithSource()) {
+            case InputDocument.Text text -> new RecordText(text);
+            case InputDocument.Failed failed -> new Document.Failed(failed.id(), failed.reason());
+        };
     }
 
     /** Returns the next record with all that the writers need. */

@@ -102,9 +102,9 @@ final class TemplateRow {
         try {
             TemplateIndex.key(template, keys);
         } catch (IllegalArgumentException e) {
-            String message = String.valueOf(e.getMessage());
             throw new MalformedDataException(
-                    lineNumber, message.replace("'" + template.line() + "'", quote(template.line())));
+                    lineNumber,
+                    "the line " + quote(template.line()) + " " + TemplateIndex.whyUnmatchable(template.match()));
         }
     }
 

@@ -93,7 +93,7 @@ record EncoderFolder(
         if (!prefix.isEmpty() && !settings.poolsPrompt()) {
             throw new EncoderException(
                     path + " is not supported with the prefix '" + prefix + "': its pooling leaves out the prompt",
-                    "use no prefix, with --encoder-prefix '', or another encoder");
+                    "pass an empty encoder prefix, or use another encoder");
         }
         return prefix;
     }
@@ -111,7 +111,7 @@ record EncoderFolder(
         // sentence-transformers always has these two prompts, which are empty by default.
         if (prompt.isMissingNode() && !List.of("", "query", "document").contains(name)) {
             throw new EncoderException(
-                    file + " lacks its default prompt '" + name + "'", "give the prompt with --encoder-prefix");
+                    file + " lacks its default prompt '" + name + "'", "pass the prompt as the encoder prefix");
         }
         return prompt.asText("");
     }

@@ -112,7 +112,7 @@ class OnnxEncodersTest {
         assertThat(read(folder).prefix(null)).isEmpty();
         assertThatThrownBy(() -> read(folder).prefix("query: ")).hasMessageContaining("leaves out the prompt");
         write("config_sentence_transformers.json", "{\"prompts\": {\"a\": \"a: \"}, \"default_prompt_name\": \"a\"}");
-        assertThatThrownBy(() -> read(folder).prefix(null)).hasMessageContainingAll("'a: '", "--encoder-prefix ''");
+        assertThatThrownBy(() -> read(folder).prefix(null)).hasMessageContainingAll("'a: '", "an empty encoder prefix");
         assertThat(read(folder).prefix("")).isEmpty();
     }
 

@@ -44,7 +44,10 @@ public record DataRecord(
 
     /** Returns all fields of any record as the cells of a row. */
     public static TableRow asRow(SourceRecord source) {
-        return source instanceof JsonRecord json ? json.asRow() : (TableRow) source;
+        return switch (source) {
+            case TableRow row -> row;
+            case JsonRecord json -> json.asRow();
+        };
     }
 
     /** Returns the object, if the record is JSON. */

@@ -1,7 +1,7 @@
 package org.parasift.io.internal.record;
 
 /** A record of a JSON file. */
-public interface JsonRecord extends SourceRecord {
+public sealed interface JsonRecord extends SourceRecord permits JsonObject, BrokenJson {
     /** Returns the top-level fields as the cells of a row. */
     TableRow asRow();
 

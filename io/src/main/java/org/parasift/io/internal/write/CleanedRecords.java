@@ -174,13 +174,16 @@ public final class CleanedRecords {
         if (writer == null) {
             return;
         }
-        if (document instanceof InputDocument.Failed failure) {
-            of(failure);
-        } else if (document instanceof InputDocument.Text text && writer.remembers(text, options.skipOffTopic)) {
-            var _ = prepare(text, cleaner.apply(text), "", Optional.empty()).get();
-        } else {
-            var _ = writer.prepare(document, Edit.adding("{}", Collections.nCopies(columns.size(), "")))
-                    .get();
+        switch (document) {
+            case InputDocument.Failed failure -> of(failure);
+            case InputDocument.Text text
+            when writer.remembers(text, options.skipOffTopic) -> {
+                var _ = prepare(text, cleaner.apply(text), "", Optional.empty()).get();
+            }
+            case InputDocument.Text text -> {
+                var _ = writer.prepare(text, Edit.adding("{}", Collections.nCopies(columns.size(), "")))
+                        .get();
+            }
         }
     }
 

@@ -50,14 +50,19 @@ public final class TemplateIndex {
         keys.open(template.line(), 0, template.line().length());
         long key = keys.key(template.match());
         if (key == TemplateKeys.NONE) {
-            String problem = switch (template.match()) {
-                case WORDS -> "has no words";
-                case NAMES -> "is too long, or does not contain both a name and another word";
-                case PREFIX -> "is too long, or does not start with a few words and a colon, followed by more words";
-            };
-            throw new IllegalArgumentException("the line '" + template.line() + "' " + problem);
+            throw new IllegalArgumentException(
+                    "the line '" + template.line() + "' " + whyUnmatchable(template.match()));
         }
         return key;
+    }
+
+    /** Says what is wrong with a line that has no key for a kind of match. */
+    public static String whyUnmatchable(Match match) {
+        return switch (match) {
+            case WORDS -> "has no words";
+            case NAMES -> "is too long, or does not contain both a name and another word";
+            case PREFIX -> "is too long, or does not start with a few words and a colon, followed by more words";
+        };
     }
 
     private static Template preferred(Template first, Template second) {
