@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.json.JsonStrings;
+import org.parasift.io.internal.output.RecordOutput;
 
 /**
  * Runs the most common commands on a sample text, without output. The launchers store the classes that this loads, which speeds up

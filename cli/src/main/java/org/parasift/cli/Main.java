@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.output.RecordOutput;
 
 /** The program's entry point. Connects {@link Parasift} to the process's streams and exit code. */
 public final class Main {

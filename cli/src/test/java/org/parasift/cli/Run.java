@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.output.RecordOutput;
 
 /** The exit code and output of a command, which runs in this JVM unless it is started with {@link #java}. */
 public record Run(int code, String out, String err) {

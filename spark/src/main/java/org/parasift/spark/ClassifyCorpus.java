@@ -19,23 +19,23 @@ import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
-import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.ReadingOptions;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.internal.MarkdownOption;
-import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
-import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.job.ModelFingerprint;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.stream.Notices;
+import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.io.internal.write.Rescue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -188,7 +188,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             spark.conf().set("spark.sql.parquet.outputTimestampType", "TIMESTAMP_MICROS");
             Model read = readModel(spark);
             MarkupChoice pages = markup.read(model, read);
-            articles.readFor(read);
+
             model.cleaningRefusal().ifPresent(message -> {
                 throw new NoModelException(message);
             });
@@ -250,10 +250,12 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        ReadSettings requested = articles.readOptions().withMarkdown(markdown.isSet());
+        ReadSettings requested =
+                articles.readOptions().forModel(read.manifest()).withMarkdown(markdown.isSet());
         ColumnRequest request =
-                ColumnRequest.of(requested, CommandColumns.given(Objects.requireNonNull(spec)), Map.of(), true);
-        ColumnChooser columns = CommandColumns.chooser(request, requested, same -> same, console)
+                ColumnRequest.of(requested, ReadingOptions.given(Objects.requireNonNull(spec)), Map.of(), true);
+        ColumnChooser columns = new ColumnChooser(
+                        request, requested, same -> same, notes -> notes.lines().forEach(console::complain))
                 .examine(CorpusTables.first(files, requested, configuration));
         if (!columns.isShared()) {
             throw new IOException("the files need different columns (expected a separate run for each kind of file,"
@@ -275,7 +277,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         }
         // Loaded with -m, the saved model then classifies web pages as the built-in one does.
         Model shared = learnTemplates && model.isBuiltIn() ? read.withBuiltInMarkup() : read;
-        TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile);
+        TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile, List.of());
         CorpusRun run = new CorpusRun(
                 spark,
                 options.withEmptyRows(true),
@@ -298,10 +300,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
         console.tell(report.notices, report.replaced);
         report.reasons.forEach(console::complain);
         report.outcomes.messages(read, skipOffTopic).forEach(console::complain);
-        coverage.warn(report.sites, console);
+        coverage.warn(report.sites, console::complain);
         console.counts().add(report.records);
         report.failed.forEach(console.counts()::fail);
-        RescueOptions.tellUnmatched(rescue, console, report.rescuedIds);
+        rescue.warnings(report.rescuedIds).forEach(console::complain);
         console.counts()
                 .tell(
                         skipOffTopic

@@ -14,7 +14,7 @@ import org.apache.spark.sql.SparkSession;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.output.RecordOutput;
 
 /** Spark on this machine, one session for all tests, and the command line beside it. */
 final class Local {

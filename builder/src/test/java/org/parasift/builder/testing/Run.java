@@ -10,7 +10,7 @@ import org.parasift.builder.command.BuilderCommands;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.output.RecordOutput;
 
 /** The exit code and output of a command, which runs in this JVM. */
 public record Run(int code, String out, String err) {

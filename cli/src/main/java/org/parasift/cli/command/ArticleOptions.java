@@ -1,9 +1,6 @@
 package org.parasift.cli.command;
 
-import java.util.Map;
-import org.parasift.classify.Model;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.train.internal.result.TrainingManifest;
 import picocli.CommandLine.Option;
 
 /** Options of commands that read unlabelled articles from any location. They can be sent to Spark executors. */
@@ -19,8 +16,6 @@ public class ArticleOptions extends ReadingOptions {
     @Option(names = "--whole", description = "Treat each text as one paragraph, even if it contains line breaks.")
     private boolean whole;
 
-    private boolean wholeRecords;
-
     /** Uses the default values. */
     protected ArticleOptions() {}
 
@@ -29,18 +24,8 @@ public class ArticleOptions extends ReadingOptions {
         this.largestRecord = largestRecord;
     }
 
-    /** Reads table and JSON texts in the same way as the model's training texts. */
-    public void readFor(Model model) {
-        readFor(model.manifest());
-    }
-
-    /** Reads table and JSON texts in the same way as the training texts that a manifest describes. */
-    public void readFor(Map<String, String> manifest) {
-        wholeRecords = manifest.containsKey(TrainingManifest.SEVERAL_LINES);
-    }
-
     @Override
     public ReadSettings readOptions() {
-        return super.readOptions().withId(id).withWhole(whole).withWholeRecords(wholeRecords);
+        return super.readOptions().withId(id).withWhole(whole);
     }
 }

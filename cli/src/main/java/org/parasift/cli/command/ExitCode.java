@@ -15,4 +15,9 @@ public final class ExitCode {
     public static final int UNUSABLE_MODEL = 3;
 
     private ExitCode() {}
+
+    /** Returns the code of a command that has read its input to the end. */
+    public static int of(boolean isSuccess) {
+        return isSuccess ? DONE : BAD_INPUT;
+    }
 }

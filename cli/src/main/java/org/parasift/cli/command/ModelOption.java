@@ -25,14 +25,15 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.cli.internal.DropLabels;
-import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Suggestion;
+import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.TrainingData;
@@ -398,19 +399,18 @@ public final class ModelOption {
         }
     }
 
-    /** Returns the rows of the {@code --templates} file, once the model has been read. */
-    public SiteTemplates templates() {
-        return templates;
-    }
-
-    /** Returns the warnings that were printed when the {@code --templates} file was read. */
-    public List<String> templateWarnings() {
-        return List.copyOf(templateWarnings);
-    }
-
     /** Returns a check that the sites of the {@code --templates} file occur in the input, once the model has been read. */
     public TemplateCoverage templateCoverage() {
-        return new TemplateCoverage(String.valueOf(templateFile), templates);
+        return new TemplateCoverage(String.valueOf(templateFile), templates, templateWarnings);
+    }
+
+    /** Warns if the sites of the {@code --templates} file do not occur in labelled data. */
+    public void checkTemplates(Corpus corpus, Console console) {
+        TemplateCoverage coverage = templateCoverage();
+        Example.byArticle(corpus.examples())
+                .values()
+                .forEach(rows -> coverage.add(rows.getFirst().input()));
+        coverage.warn(console::complain);
     }
 
     /** Prepares a changed copy of the model for a file, which must ask for the markup model that built-in implies. */

@@ -4,10 +4,13 @@ import java.io.Serializable;
 import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.Field;
+import org.parasift.io.internal.problem.CommandLineWording;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -89,6 +92,12 @@ public class ReadingOptions implements Serializable {
                 .withText(text)
                 .withLargestRecord(largestRecord)
                 .withEncoding(encoding().orElse(null));
+    }
+
+    /** Returns whether the user named the column of a field. */
+    public static Predicate<Field> given(CommandSpec command) {
+        return field -> command.commandLine() != null
+                && command.commandLine().getParseResult().hasMatchedOption(CommandLineWording.option(field.setting()));
     }
 
     /** Replaces the names of some columns, as if they had been given as options. */

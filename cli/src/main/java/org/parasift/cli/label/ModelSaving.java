@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
-import org.parasift.cli.internal.folder.StagedFile;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.output.FileChecksum;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.internal.finetune.FineTuner;
@@ -85,7 +85,7 @@ public final class ModelSaving {
             return answer;
         }
         Path file = output.file;
-        String existing = StagedFile.checksum(file);
+        String existing = FileChecksum.of(file);
         if (Files.isRegularFile(file)
                 && !existing.equals(saved)
                 && !existing.equals(request.path("replace").asText())) {
@@ -96,7 +96,7 @@ public final class ModelSaving {
             return answer;
         }
         output.writer.write(model);
-        saved = StagedFile.checksum(file);
+        saved = FileChecksum.of(file);
         return answer.put("model", file.toString()).put("command", output.command);
     }
 

@@ -9,12 +9,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
+import org.parasift.features.internal.column.MissingColumnException;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.job.JobContext;
+import org.parasift.io.internal.job.JobProgress;
+import org.parasift.io.internal.job.RecordCounts;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.output.OutputFiles;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Wording;
+import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.internal.wording.ReadLog;
 
@@ -22,7 +33,7 @@ import org.parasift.train.internal.wording.ReadLog;
  * A command's standard streams, their terminal properties, and the project folder. Results go to {@link #out()} and messages to
  * {@link #err()}; both are UTF-8 with line feeds in every locale.
  */
-public final class Console {
+public final class Console implements JobContext {
     /** Describes which streams are terminals, and the line width. */
     public record Terminal(boolean out, boolean err, int columns) {
         public static final Terminal NONE = new Terminal(false, false);
@@ -75,10 +86,12 @@ public final class Console {
         this(InputStream.nullInputStream(), out, err, root, Terminal.NONE, false);
     }
 
+    @Override
     public InputStream in() {
         return in;
     }
 
+    @Override
     public RecordOutput out() {
         return out;
     }
@@ -89,6 +102,7 @@ public final class Console {
     }
 
     /** Returns the record counts that are printed when the command ends. */
+    @Override
     public RecordCounts counts() {
         return counts;
     }
@@ -165,21 +179,18 @@ public final class Console {
     }
 
     /** Prints an error or warning as one line that begins with the program's name. */
+    @Override
     public void complain(String message) {
         say("parasift: " + message.replace('\n', ' ').replace('\r', ' '));
     }
 
-    /** Prints a problem in the same way. */
-    public void complain(Problem problem) {
-        complain(problem.in(wording));
-    }
-
-    /** Returns the names of the settings for whoever reads the messages. */
+    @Override
     public Wording wording() {
         return wording;
     }
 
     /** Reports what a reader skipped or guessed, and how many malformed sequences it replaced. */
+    @Override
     public void tell(Notices notices, long replaced) {
         tell(notices.problems(), notices.skipped(), replaced);
     }
@@ -204,6 +215,7 @@ public final class Console {
     }
 
     /** Returns who may read the command's results. The inputs are examined at the first call. */
+    @Override
     public synchronized InputPermissions readers() throws IOException {
         if (readers == null) {
             readers = InputPermissions.of(inputs);
@@ -212,8 +224,29 @@ public final class Console {
     }
 
     /** Registers the files being written; {@link #end} leaves them resumable. */
+    @Override
     public void writing(OutputFiles open) {
         files = open;
+    }
+
+    @Override
+    public JobProgress progress(boolean resultsOnStandardOutput) {
+        return new ProgressBar(this, resultsOnStandardOutput);
+    }
+
+    /** Describes a JSON record that lacks a feature column. In any other format all records lack it, so the run ends. */
+    @Override
+    public Optional<Problem> problemOfRecord(InputDocument document, RuntimeException failure) {
+        if (!(failure instanceof MissingColumnException missing)) {
+            return Optional.empty();
+        }
+        String file = InputFiles.shown(document.origin().file());
+        String what = "no feature column " + MalformedDataException.quote(missing.column());
+        String expected = "it in every record, blank or null if unknown, because the model was trained with it";
+        if (document.origin().json().isEmpty()) {
+            throw new InvalidInputException(file, 0, what, expected);
+        }
+        return Optional.of(Problem.of(what, expected).at(file + " (id " + document.id() + ")"));
     }
 
     /** Ends the output at a record boundary when the JVM shuts down, keeping finished records. */

@@ -1,14 +1,16 @@
 package org.parasift.cli.output;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.parasift.io.internal.job.JobProgress;
 
 /**
  * Shows the progress of a long run on standard error: on a terminal as a bar that is rewritten in place, elsewhere as a line
  * every ten seconds. Runs of less than a second show nothing.
  */
-public final class ProgressBar implements AutoCloseable {
+public final class ProgressBar implements JobProgress {
     private static final long SECOND = 1_000_000_000L;
     private static final int CELLS = 20;
 
@@ -33,7 +35,7 @@ public final class ProgressBar implements AutoCloseable {
         this.next = start + (bar ? SECOND : 10 * SECOND);
     }
 
-    /** Counts the time from now. */
+    @Override
     public void restart() {
         start = clock.getAsLong();
     }
@@ -42,22 +44,27 @@ public final class ProgressBar implements AutoCloseable {
         return (clock.getAsLong() - start) / (double) SECOND;
     }
 
-    /** Formats a record count as a rate, such as {@code 1,234 records/s}. */
+    @Override
     public String rate(long records) {
         return String.format(Locale.ROOT, "%,.0f records/s", records / seconds());
     }
 
-    /** Returns whether an update is due. This is cheap enough to call for every record. */
+    @Override
     public boolean isDue() {
         return clock.getAsLong() - next >= 0;
     }
 
-    /** Shows the progress and the remaining time if an update is due. The fraction is negative if unknown. */
+    @Override
     public void show(double share, Supplier<String> what) {
         if (isDue()) {
             next = clock.getAsLong() + (bar ? SECOND / 5 : 10 * SECOND);
             draw(share, what.get() + left(share));
         }
+    }
+
+    @Override
+    public Optional<String> speed(long records) {
+        return seconds() < 2 ? Optional.empty() : Optional.of(rate(records) + " for " + clockTime(seconds()));
     }
 
     /** Shows the start of a step immediately, with the remaining time on a terminal. Steps below 1% have no figure. */

@@ -1,6 +1,5 @@
 /**
- * Output to the terminal ({@link org.parasift.cli.output.Console}) and to files ({@link org.parasift.cli.output.OutputFiles}), and
- * the formatting of tables and metrics.
+ * Output to the terminal ({@link org.parasift.cli.output.Console}), and the formatting of tables and metrics.
  */
 @NullMarked
 package org.parasift.cli.output;

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.parasift.io.internal.output.RecordOutput;
 
 class ProgressBarTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

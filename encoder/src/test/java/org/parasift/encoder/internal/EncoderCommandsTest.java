@@ -25,9 +25,9 @@ import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
 

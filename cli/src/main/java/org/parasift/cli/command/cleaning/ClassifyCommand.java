@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
@@ -15,15 +14,15 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.ModelFingerprint;
 import org.parasift.cli.internal.encoder.EncoderMessages;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.internal.run.LineRun;
-import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.job.Job;
+import org.parasift.io.internal.job.JobResult;
+import org.parasift.io.internal.job.ModelFingerprint;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.output.RecordOutput;
+import org.parasift.io.internal.predictions.DetailedRecords;
 import org.parasift.io.internal.predictions.PredictionRecords;
 import org.parasift.io.internal.predictions.PredictionUnit;
 import org.parasift.io.internal.predictions.TitledPredictions;
@@ -31,7 +30,6 @@ import org.parasift.io.internal.read.ExportScan;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
-import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
@@ -86,7 +84,7 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!resume || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         boolean json = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
-        input.emptyRows = true;
+        input.readEmptyRows();
         check(!details || json, "--details requires --to jsonl or --to json");
         check(
                 to != PredictionFormat.LABELS || !model.hasDropThreshold(),
@@ -103,15 +101,19 @@ public final class ClassifyCommand extends ArticleCommand {
         boolean hasExport = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
         // A table from before the column reason cannot be resumed.
         String form = to + flags + (hasExport ? " titles" : "") + (TitledPredictions.isTable(to) ? " reasons" : "");
-        withOutputFiles(List.of(), () -> "classify " + form + " " + settings(), files -> classify(files, hasExport));
+        output.runResumable(
+                input,
+                resume,
+                () -> "classify " + form + " " + rules().describeRun(input),
+                job -> classify(job, hasExport));
     }
 
-    private void classify(@Nullable OutputFiles files, boolean hasExport) throws IOException {
-        RecordOutput out = files == null ? console.out() : files.out(0);
-        boolean coloured = files == null && console.isColoured();
+    private void classify(Job job, boolean hasExport) throws IOException {
+        RecordOutput out = job.out();
+        boolean coloured = !output.toFile() && console.isColoured();
         TitledPredictions records =
                 new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured, model.isCleaner()), hasExport);
-        if (files == null || files.records() == 0) {
+        if (job.isAtStart()) {
             out.write(records.header(unit()));
         }
         boolean modelOnly = !hasPhrases()
@@ -119,19 +121,22 @@ public final class ClassifyCommand extends ArticleCommand {
                 && classifier.model().templates().isEmpty()
                 && classifier.featureColumns().isEmpty();
         if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
-            exitCode = new LineRun(console, input, classifier).run(out, files);
+            sum(job.labelLines(input, classifier.model()));
             return;
         }
-        DocumentRun run = newRun(files, files == null);
-        JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
-        exitCode = run.run(document -> record(records, document), (document, record) -> {
-            splitRows.add(document);
-            out.write(array.next(record));
-        });
+
+        JsonArray array = new JsonArray(to == PredictionFormat.JSON, job.isContinued());
+        JobResult result = job.records(input)
+                .checking(rescue)
+                .checking(coverage)
+                .run(document -> record(records, document), (document, record) -> {
+                    splitRows.add(document);
+                    out.write(array.next(record));
+                });
         out.write(array.end());
         out.flush();
-        run.sum();
-        coverage.warn(console);
+        sum(result);
+        coverage.warn(console::complain);
         tellDoubtfulTopics();
         outcomes.tellLanguages(console);
         outcomes.tellUnchecked(console, classifier.model());
@@ -146,17 +151,17 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!hasRules(), "phrase rules and topic exemptions do not apply to a multi-label model");
         check(!segments, "--segments does not apply to a multi-label model");
         input.readFor(multiLabel.model().manifest());
-        input.selectColumns(spec, console);
+        input.selectColumns();
         Supplier<String> settings = () -> "classify " + input.text() + " " + ModelFingerprint.of(multiLabel.model());
-        withOutputFiles(List.of(), settings, files -> {
-            RecordOutput out = files == null ? console.out() : files.out(0);
-            DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
-            exitCode = run.run(document -> labelLines(multiLabel, document), (document, lines) -> {
-                splitRows.add(document);
-                out.write(lines);
-            });
+        output.runResumable(input, resume, settings, job -> {
+            RecordOutput out = job.out();
+            JobResult result = job.records(input)
+                    .run(document -> labelLines(multiLabel, document), (document, lines) -> {
+                        splitRows.add(document);
+                        out.write(lines);
+                    });
             out.flush();
-            run.sum();
+            sum(result);
             splitRows.warn(console, multiLabel.labels());
         });
     }
@@ -165,7 +170,7 @@ public final class ClassifyCommand extends ArticleCommand {
         if (!(document instanceof InputDocument.Text text)) {
             return PredictionRecords.ERROR + "\n";
         }
-        LineRun.requireText(text);
+        LabelledLines.requireText(text);
         Article article = LabelledLines.withoutLabels(text).article();
         if (article.paragraphs().isEmpty()) {
             return "\n";
@@ -191,11 +196,15 @@ public final class ClassifyCommand extends ArticleCommand {
     }
 
     private String record(TitledPredictions records, InputDocument document) {
-        if (!(document instanceof InputDocument.Text read)) {
-            return records.of((InputDocument.Failed) document, unit());
-        }
+        return switch (document) {
+            case InputDocument.Text read -> classify(records, read);
+            case InputDocument.Failed failure -> records.of(failure, unit());
+        };
+    }
+
+    private String classify(TitledPredictions records, InputDocument.Text read) {
         if (to == PredictionFormat.LABELS) {
-            LineRun.requireText(read);
+            LabelledLines.requireText(read);
         }
         InputDocument.Text text = LabelledLines.withoutLabels(read);
         CleanedArticle result = text.clean(cleaner);
@@ -203,7 +212,9 @@ public final class ClassifyCommand extends ArticleCommand {
         if (result.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {
             doubtfulTopics.increment();
         }
-        return details ? detailedRecords().predictions(text, result, unit()) : records.of(text, result, unit());
+        return details
+                ? new DetailedRecords(classifier.model().policy().dropLabel()).predictions(text, result, unit())
+                : records.of(text, result, unit());
     }
 
     private static boolean isReviewedForTopic(Verdict verdict) {

@@ -1,30 +1,25 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.file.Destination;
+import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.NoModelException;
-import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.IdCheck;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.DropLabels;
-import org.parasift.cli.internal.client.ClientBatches;
-import org.parasift.cli.internal.folder.EarlierResults;
-import org.parasift.cli.internal.folder.FolderTarget;
-import org.parasift.cli.internal.folder.InPlaceCleaning;
-import org.parasift.cli.internal.recovery.InPlaceLog;
-import org.parasift.cli.internal.recovery.RecoveryFiles;
-import org.parasift.cli.internal.recovery.Rejects;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.output.Checkpoint;
+import org.parasift.cli.output.ShellWords;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.cleaning.CleanJob;
+import org.parasift.io.internal.cleaning.CleanOutputs;
+import org.parasift.io.internal.cleaning.InPlaceLog;
+import org.parasift.io.internal.job.IdCheck;
+import org.parasift.io.internal.job.JobResult;
+import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.OutputTarget.Scope;
 import org.parasift.train.internal.report.CleaningReport;
@@ -33,9 +28,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Writes articles without the paragraphs that the model drops. This class checks the files and the model, and reports the
- * result. A {@link CleanRun} fills the outputs: a {@link RecordCleaner} cleans each record, and a {@link StreamSink} or
- * {@link FolderSink} writes it.
+ * Writes articles without the paragraphs that the model drops. This class checks the files and the model, runs a
+ * {@link CleanJob}, and reports the result.
  */
 @Command(name = "clean", header = "Removes boilerplate from articles.", footer = """
                 Writes each article without the paragraphs that the model drops, and without boilerplate inside the \
@@ -63,21 +57,11 @@ public final class CleanCommand extends ArticleCommand {
     @Mixin
     private final CleanOptions options = new CleanOptions();
 
-    /** Explains why the model can only classify, or is empty. */
-    private String cannotClean = "";
-
-    private @Nullable CleaningReport page;
-    private @Nullable Rejects rejects;
-    private @Nullable DuplicateMarks duplicates;
-
-    /** The file that {@code -o} names, if it is also the input. */
-    private @Nullable Path replacedFile;
-
     @SuppressWarnings("NullAway.Init") // set by checkFiles
-    private OutputTarget target;
+    private CleanOutputs outputs;
 
     @Override
-    protected OverwriteGuard checkFiles() throws IOException {
+    protected ProtectedFiles checkFiles() throws IOException {
         input.readForMarkdown(options.markdown.isSet());
         if (options.folder == null) {
             options.folder = output.takeFolder().orElse(null);
@@ -86,193 +70,129 @@ public final class CleanCommand extends ArticleCommand {
         if (named.isPresent()) {
             options.to = named.get();
         } else if (options.folder == null) {
-            options.to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
+            options.to = DefaultFormat.ofClean(spec, console, input.ownFormats());
         }
-        target = new OutputTarget(
+        OutputTarget target = new OutputTarget(
                 options.to, output.choice(named), options.folder == null ? input.scope() : Scope.ONE_RECORD);
         input.readFor(target);
+        input.readEmptyRows();
         check(
                 !options.results || options.to != OutputFormat.TEXT,
                 "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(options.rejectsName), "--rejects requires a file or folder");
-        rejects = options.rejectsName == null ? null : new Rejects(spec, options.rejectsName);
-        input.emptyRows = true;
-        List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, FILE_OPTIONS);
-        if (options.folder != null && FolderTarget.isPartlyReplaced(options.folder)) {
+        outputs = options.outputs(spec, target, output.file());
+
+        List<OverwriteGuard.Output> written = OverwriteGuard.outputs(spec, FILE_OPTIONS);
+        if (outputs.isPartlyReplaced()) {
             // They are complete, and would count as inputs if they are in the folder.
-            outputs.removeIf(
+            written.removeIf(
                     file -> file.option().equals("--removed") || file.option().equals("--rejects"));
         }
-        if (!writesFiles() || OptionValues.isDash(options.removed) || options.report.instead()) {
-            outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
+        if (outputs.usesStandardOutput()) {
+            written.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
-        replacedFile = replacedFile();
+        Optional<String> obstacle = outputs.obstacle(input);
+        check(
+                obstacle.isEmpty(),
+                input.names().getFirst() + ": -o would overwrite the input, and " + obstacle.orElse(""));
         Set<String> outputOptions = Set.of("--output", "--removed", "--rejects", "--report", "--out-dir");
-        boolean fillsFolder = (options.folder != null && Files.isDirectory(options.folder))
-                || (rejects != null && rejects.file().isEmpty());
-        return new OverwriteGuard(spec, outputOptions, outputs, replacedFile != null, fillsFolder);
+        return protect(outputOptions, written, outputs.replacesFile(input), outputs.fillsFolder());
     }
 
-    private @Nullable Path replacedFile() throws IOException {
-        String first = input.names().get(0);
-        Path file = output.file().orElse(null);
-        if (file == null || input.names().size() > 1 || !InPlaceCleaning.isInput(file, first)) {
-            return null;
-        }
-        Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), target);
-        check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
-        return file;
+    @Override
+    IdCheck idCheck() throws IOException {
+        return rescue.hasIds() ? super.idCheck() : outputs.idCheck(input);
     }
 
     @Override
     protected void run() throws IOException {
         options.check(this, output.toFile(), resume);
         load();
-        cleaner = cleaner.keepAtLeast(options.least == null ? 0 : options.least);
-        Model read = classifier.model();
-        checkModel(read);
-        CleaningSummary summary = new CleaningSummary(read);
-        page = options.report.isWanted() ? new CleaningReport(read, rescue) : null;
-        duplicates = options.markDuplicates ? new DuplicateMarks() : null;
-        RecoveryFiles recovery = recoveryFiles();
-        CleanRun run =
-                new CleanRun(this, options, console, target, recovery, rejects, () -> recordCleaner(recovery, summary));
-        RunSummary runSummary = new RunSummary(console, summary, outcomes);
-        boolean wasReplaced = false;
+        Optional<String> cleaningRefusal = checkModel(classifier.model());
+        CleanJob job = new CleanJob(input, outputs, guard, rules(), options.settings(resume));
+        Optional<String> refusal = job.refusal();
+        check(refusal.isEmpty(), refusal.orElse(""));
         try {
-            if (resume && recovery.hasReplacedFile(run.describeRun())) {
-                console.complain(replacedFile + ": the interrupted run had already replaced it"
-                        + (page == null ? "" : ", so no report was written"));
-                TemplateCheckpoint.beside(Objects.requireNonNull(replacedFile), "")
-                        .delete();
-                wasReplaced = true;
+            if (job.endIfReplaced()) {
+                console.complain(outputs.file() + ": the interrupted run had already replaced it"
+                        + (options.report.isWanted() ? ", so no report was written" : ""));
             } else {
-                clean(run, read, runSummary);
+                clean(job, cleaningRefusal);
             }
         } finally {
-            boolean isLogComplete = wasReplaced || run.isLogComplete();
-            InPlaceLog log = recovery.inPlace();
-            if (log != null && isLogComplete && !writesToStandardError()) {
-                runSummary.tellUndo(log);
+            Optional<InPlaceLog> log = job.completeLog();
+            if (log.isPresent() && !writesToStandardError()) {
+                tellUndo(log.get());
             }
-            if (replacedFile != null && isLogComplete) {
-                Checkpoint.delete(replacedFile);
-            }
+            job.acknowledge();
         }
     }
 
-    /** The ids in a report, a log or a folder must be those that a later run takes in {@code --drop-ids}. */
-    @Override
-    IdCheck idCheck() throws IOException {
-        if (rescue.hasIds()) {
-            return super.idCheck();
-        }
-        boolean showsIds =
-                options.report.isWanted() || options.removed != null || replacedFile != null || options.folder != null;
-        return new IdCheck(
-                showsIds,
-                _ -> false,
-                options.folder == null ? _ -> false : EarlierResults.among(input.names(), options.folder));
-    }
-
-    /** Cleans the input, and then writes the warnings, the report and the summary. */
-    private void clean(CleanRun run, Model read, RunSummary runSummary) throws IOException {
-        markOutputFolders();
-        Optional<CleanRun.Result> result = run.clean();
-        exitCode = result.map(CleanRun.Result::exitCode).orElse(exitCode);
-        Optional<String> details = result.flatMap(done -> summaryDetails(done.records()));
-        console.out().flush();
-        if (options.requestField == null) { // a client asks for the warnings on each of its batches
-            coverage.warn(console);
-        }
-        if (usesTemplates()) {
-            outcomes.tellTemplates(console);
-        }
-        outcomes.tell(console, read, options.skipOffTopic);
-        if (duplicates != null) {
-            duplicates.warn(console);
-        }
-        if (page != null) {
-            boolean piped = !writesFiles() || input.names().contains("-");
-            options.report.write(console, page, read, Rerun.of(spec, run.inPlaceLog(), piped));
-        }
-        details.ifPresent(text -> runSummary.tell(text, page != null, duplicates));
-    }
-
-    /** Describes the layout and speed of a run that ends with a summary. A client's requests are not all articles, so they are only counted. */
-    private Optional<String> summaryDetails(DocumentRun records) {
-        if (options.requestField != null) {
-            records.sum();
-            return Optional.empty();
-        }
-        boolean hasSummary = !writesToStandardError() && (page != null || !records.isSingleFailure());
-        return hasSummary ? Optional.of(records.details()) : Optional.empty();
-    }
-
-    private void checkModel(Model read) {
-        cannotClean = model.cleaningRefusal().orElse("");
+    /** Throws if the model can only classify. A client may ask for just that, so it gets the reason instead. */
+    private Optional<String> checkModel(Model read) {
+        Optional<String> refusal = model.cleaningRefusal();
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
-            cannotClean = model.shown() + ": the model has no label to remove (its labels: "
-                    + String.join(", ", read.labels())
-                    + "); " + DropLabels.ADVICE
-                    + ", or use predict or classify to write the labels, or --drop to remove phrases";
+            refusal = Optional.of(model.shown() + ": the model has no label to remove (its labels: "
+                    + String.join(", ", read.labels()) + "); " + DropLabels.ADVICE
+                    + ", or use predict or classify to write the labels, or --drop to remove phrases");
         }
-        if (!cannotClean.isEmpty() && options.requestField == null) {
-            throw new NoModelException(cannotClean);
+        if (refusal.isPresent() && options.requestField == null) {
+            throw new NoModelException(refusal.get());
         }
         if (options.learnTemplates) {
             model.requireTemplateSupport(read);
         }
+        return refusal;
     }
 
-    /** Decides whether the run works in place, and which logs it writes. */
-    private RecoveryFiles recoveryFiles() throws IOException {
-        InPlaceLog inPlace = null;
-        if (replacedFile != null) {
-            inPlace = newLog(replacedFile);
-        } else if (options.folder != null && FolderTarget.isPartlyReplaced(options.folder)) {
-            inPlace = InPlaceLog.latest(options.folder, options.removed);
-        } else if (options.folder != null
-                && InPlaceCleaning.replacesInput(options.folder, input.names(), input.readOptions(), target)) {
-            inPlace = newLog(options.folder);
+    /** Cleans the input, and then writes the warnings, the report and the summary. */
+    private void clean(CleanJob job, Optional<String> cleaningRefusal) throws IOException {
+        Model read = classifier.model();
+        boolean usesTemplates = options.learnTemplates || !read.templates().isEmpty();
+        CleaningReport page = options.report.isWanted() ? new CleaningReport(read, rescue) : null;
+        SummaryTally tally = new SummaryTally(console, outcomes, new CleaningSummary(read), page, usesTemplates);
+        markOutputFolders();
+        Optional<JobResult> result = job.run(tally, cleaningRefusal);
+        exitCode = ExitCode.of(result.map(JobResult::isSuccess).orElse(true));
+        console.out().flush();
+
+        if (options.requestField == null) { // a client asks for the warnings on each of its batches
+            coverage.warn(console::complain);
         }
-        RecoveryFiles files = new RecoveryFiles(console, options.removed, inPlace, rejects, output.toFile() ? 1 : 0);
-        check(
-                !files.wouldReplaceOnlyCopy(),
-                options.removed + ": --removed would overwrite " + OverwriteGuard.ONLY_COPY + " (choose another name)");
-        return files;
+        if (usesTemplates) {
+            outcomes.tellTemplates(console);
+        }
+        outcomes.tell(console, read, options.skipOffTopic);
+        job.duplicates().ifPresent(marks -> marks.warn(console));
+        if (page != null) {
+            boolean piped = (options.folder == null && !output.toFile())
+                    || input.names().contains("-");
+            options.report.write(
+                    console, page, read, Rerun.of(spec, job.completeLog().orElse(null), piped));
+        }
+        result.ifPresent(done -> {
+            if (options.requestField != null) { // a client's requests are not all articles, so they are only counted
+                sum(done);
+            } else if (!writesToStandardError() && (page != null || !done.isSingleFailure())) {
+                tally.tell(done.details());
+                job.duplicates().ifPresent(marks -> console.say("marked    " + marks.summary()));
+            }
+        });
     }
 
-    private InPlaceLog newLog(Path target) throws IOException {
-        return resume ? InPlaceLog.resumed(target, options.removed) : InPlaceLog.next(target, options.removed);
-    }
-
-    private boolean writesFiles() {
-        return options.folder != null || output.toFile();
-    }
-
-    private boolean usesTemplates() {
-        return options.learnTemplates || !classifier.model().templates().isEmpty();
+    /** Prints the command that undoes a run in place. */
+    private void tellUndo(InPlaceLog log) throws IOException {
+        if (log.isInside()) {
+            console.complain(log.file() + " has the removed text; move or delete it before you share the folder");
+        }
+        List<String> words = new ArrayList<>(Launcher.current().words());
+        words.addAll(log.restoreArguments());
+        console.say("to undo   " + ShellWords.line(words));
     }
 
     /** Returns whether a summary would end up inside one of the outputs. */
     private boolean writesToStandardError() {
         return OverwriteGuard.outputs(spec, FILE_OPTIONS).stream()
                 .anyMatch(file -> Destination.isStandardError(file.path()));
-    }
-
-    private RecordCleaner recordCleaner(RecoveryFiles recovery, CleaningSummary summary) {
-        CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
-        ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
-        return new RecordCleaner(
-                cleaner,
-                input,
-                detailedRecords(),
-                tally,
-                options.requestField,
-                batches,
-                cannotClean,
-                recovery.hasLog(),
-                duplicates);
     }
 }

@@ -1,12 +1,21 @@
 package org.parasift.cli.command.cleaning;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.cleaning.CleanOutputs;
+import org.parasift.io.internal.cleaning.CleanSettings;
+import org.parasift.io.internal.cleaning.Rejects;
+import org.parasift.io.internal.write.OutputTarget;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that only {@code clean} has. The command completes the format and the folder from {@code -o} and the input. */
@@ -128,10 +137,25 @@ final class CleanOptions {
         }
     }
 
-    /** Describes a run for its checkpoint, given its format, the settings that it shares with {@code classify}, and its rejects. */
-    String describe(String format, String settings, String otherOutputs) {
-        return "clean " + format + " " + settings + (least == null ? "" : " keep " + least)
-                + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
+    CleanSettings settings(boolean resume) {
+        return new CleanSettings(
+                least, results, csvSafe, skipOffTopic, learnTemplates, markDuplicates, resume, anyway, requestField);
+    }
+
+    /** Returns the outputs, given the file of {@code -o}, if any. */
+    CleanOutputs outputs(CommandSpec command, OutputTarget target, Optional<Path> file) {
+        Rejects rejects = rejectsName == null ? null : rejects(command, rejectsName);
+        return new CleanOutputs(target, file.orElse(null), folder, removed, rejects, report.file());
+    }
+
+    private Rejects rejects(CommandSpec command, String name) {
+        Path path = Path.of(name);
+        if (OptionValues.isFolder(name) || Files.isDirectory(path)) {
+            return new Rejects(name, true, null, csvSafe);
+        }
+        String unsupported = "XLS[XM]?|ODS|PARQUET|X?HTML?|XML|RSS|ATOM|WARC|WET|MHT(ML)?|EML";
+        Optional<OutputFormat> named =
+                SingleOutputOption.format(command, path, List.of(OutputFormat.values()), unsupported);
+        return new Rejects(name, false, named.orElse(null), csvSafe);
     }
 }

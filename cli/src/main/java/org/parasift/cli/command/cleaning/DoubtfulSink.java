@@ -3,10 +3,10 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.job.RecordSink;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
@@ -15,7 +15,7 @@ import org.parasift.train.internal.doubt.DoubtfulRows;
 import org.parasift.train.internal.doubt.Margin;
 
 /** Collects the most doubtful rows of a run, and writes them at its end. */
-final class DoubtfulSink implements DocumentRun.Sink<Optional<DoubtfulSink.Scored>> {
+final class DoubtfulSink implements RecordSink<Optional<DoubtfulSink.Scored>> {
     private final TextPredictor predictor;
     private final Margin margin;
     private final DoubtfulRows<Predicted> selection;

@@ -18,26 +18,25 @@ import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.IdCheck;
-import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.JobCommand;
 import org.parasift.cli.command.options.SingleOutputOption;
-import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.explain.ArticleSummary;
 import org.parasift.cli.internal.explain.ContributionList;
 import org.parasift.cli.internal.explain.LabelExplanations;
 import org.parasift.cli.internal.explain.ParagraphExplanations;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.job.IdCheck;
+import org.parasift.io.internal.job.Job;
+import org.parasift.io.internal.job.JobResult;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.io.internal.write.Rescue;
+import org.parasift.io.internal.template.TemplateCoverage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,9 +50,7 @@ import picocli.CommandLine.Option;
                   parasift explain article.txt --paragraph 3
                   parasift explain articles.csv --id articles:17
                   parasift explain article.txt --reasons 100 -o reasons.txt""")
-public final class ExplainCommand extends BaseCommand {
-    @Mixin
-    private final InputOptions input = new InputOptions();
+public final class ExplainCommand extends JobCommand {
 
     @Mixin
     private final ModelOption model = new ModelOption();
@@ -123,12 +120,13 @@ public final class ExplainCommand extends BaseCommand {
         Function<InputDocument.Text, String> ofText =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         Function<InputDocument.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
-        input.selectColumns(spec, console);
-        input.qualifyIds(new IdCheck(!ids.isEmpty()), console);
+        input.selectColumns();
+        input.qualifyIds(new IdCheck(!ids.isEmpty()));
         TemplateCoverage coverage = model.templateCoverage();
-        output.write(console, out -> {
+        output.run(input, job -> {
+            RecordOutput out = job.out();
             if (ids.isEmpty()) {
-                explainAll(explainer, coverage, out);
+                explainAll(job, explainer, coverage);
             } else {
                 explainSelected(explainer, coverage, out);
             }
@@ -139,7 +137,7 @@ public final class ExplainCommand extends BaseCommand {
                 out.flush();
             }
         });
-        coverage.warn(console);
+        coverage.warn(console::complain);
         splitRows.warn(console, modelLabels);
     }
 
@@ -148,7 +146,7 @@ public final class ExplainCommand extends BaseCommand {
         Model read = model.readForDecisions(console);
         EncoderMessages.stateLimit(console, ModelImpl.of(read).recipe());
         MarkupChoice pages = markup.read(model, read);
-        input.readFor(read);
+        input.readFor(read.manifest());
         modelLabels = read.labels();
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         if (isBrief && paragraph == null) {
@@ -175,13 +173,13 @@ public final class ExplainCommand extends BaseCommand {
         return new LabelExplanations(classifier, labels, shortList())::of;
     }
 
-    private void explainAll(Function<InputDocument.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
+    private void explainAll(Job job, Function<InputDocument.Text, String> explainer, TemplateCoverage coverage)
             throws IOException {
+        RecordOutput out = job.out();
         Function<InputDocument, String> explain = document -> document instanceof InputDocument.Text text && !canSkip()
                 ? explainer.apply(text)
                 : document.id() + ": not explained\n\n";
-        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile()).checking(coverage);
-        exitCode = run.run(explain, (document, text) -> {
+        JobResult result = job.records(input).checking(coverage).run(explain, (document, text) -> {
             splitRows.add(document);
             long length = text.lines().count();
             if (isScreenFull || (isBrief && lines > 0 && lines + length > SCREEN)) {
@@ -190,12 +188,13 @@ public final class ExplainCommand extends BaseCommand {
                 write(text, out);
             }
         });
+        exitCode = ExitCode.of(result.isSuccess());
         if (isScreenFull) {
-            out.write("shown     " + shown + " of " + NumberFormats.grouped(run.records())
+            out.write("shown     " + shown + " of " + NumberFormats.grouped(result.records())
                     + " records; use --id to select another\n");
-        } else if (run.records() > MANY_RECORDS) {
+        } else if (result.records() > MANY_RECORDS) {
             console.complain(
-                    "the input has " + NumberFormats.grouped(run.records()) + " records; use --id to select one");
+                    "the input has " + NumberFormats.grouped(result.records()) + " records; use --id to select one");
         }
     }
 
@@ -217,7 +216,7 @@ public final class ExplainCommand extends BaseCommand {
         Set<String> wanted = ids.stream().map(ParagraphExplanations::oneLine).collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(wanted);
         String example = "";
-        try (InputDocuments documents = input.open(console)) {
+        try (InputDocuments documents = input.open()) {
             while (documents.hasNext()) {
                 InputDocument document = documents.next();
                 String id = ParagraphExplanations.oneLine(document.id());

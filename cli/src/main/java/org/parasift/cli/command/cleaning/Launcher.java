@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
-import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.io.internal.output.ProtectedFiles;
 
 /**
  * Finds the words that start this program again from the same folder: {@code ./parasift} in a checkout, {@code parasift}
@@ -63,7 +63,7 @@ record Launcher(Properties properties, String searchPath, Path folder) {
 
     private List<String> wordsForScript(Path script) {
         boolean isOnPath =
-                onPath(NAME).filter(found -> OverwriteGuard.same(found, script)).isPresent();
+                onPath(NAME).filter(found -> ProtectedFiles.same(found, script)).isPresent();
         return List.of(isOnPath ? NAME : shown(script));
     }
 
@@ -77,7 +77,7 @@ record Launcher(Properties properties, String searchPath, Path folder) {
     private List<String> wordsForJar(Path jar) {
         Path java = Path.of(properties.getProperty("java.home", ""), "bin", "java");
         boolean isOnPath =
-                onPath("java").filter(found -> OverwriteGuard.same(found, java)).isPresent();
+                onPath("java").filter(found -> ProtectedFiles.same(found, java)).isPresent();
         return List.of(isOnPath ? "java" : shown(java), "-jar", shown(jar));
     }
 

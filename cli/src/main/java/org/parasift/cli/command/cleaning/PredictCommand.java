@@ -7,33 +7,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.JobCommand;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
-import org.parasift.cli.internal.run.ColumnScan;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.internal.run.InputReadings;
-import org.parasift.cli.internal.run.LineRun;
-import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.job.InputReadings;
+import org.parasift.io.internal.job.Job;
+import org.parasift.io.internal.job.JobResult;
+import org.parasift.io.internal.job.RecordSink;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.PredictedRows;
-import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,9 +55,7 @@ import picocli.CommandLine.Option;
                   parasift predict texts.csv -m topics.psm --all-probabilities -o scores.jsonl
                   parasift predict texts.csv -m topics.psm --most-doubtful 100 -o next.csv
                   parasift predict texts.txt --from lines -m topics.psm --to labels""")
-public final class PredictCommand extends BaseCommand {
-    @Mixin
-    private final InputOptions input = new InputOptions();
+public final class PredictCommand extends JobCommand {
 
     @Mixin
     private final ModelOption model = new ModelOption();
@@ -141,13 +136,15 @@ public final class PredictCommand extends BaseCommand {
         input.readWholeRecords();
         TextPredictor predictor = TextPredictor.load(console, model);
         check(
-                predictor.usesContext() || !input.joined() || input.article().isEmpty(),
+                predictor.usesContext()
+                        || !inputOptions.joined()
+                        || inputOptions.article().isEmpty(),
                 "this model treats every row as a separate text; omit --article-column and --paragraph-column");
-        input.selectColumns(predictor.manifest(), spec, console);
+        input.selectColumns(TrainingColumns.in(predictor.manifest()));
         if (predictor.usesContext()) {
             input.readContext();
         }
-        to = named.isPresent() ? named.get() : DefaultFormat.ofPredict(input.ownFormats(console));
+        to = named.isPresent() ? named.get() : DefaultFormat.ofPredict(input.ownFormats());
         OutputTarget target = new OutputTarget(to.format(), output.choice(named), input.scope());
         input.readFor(target);
         PredictedRows.Options options = new PredictedRows.Options(
@@ -159,82 +156,79 @@ public final class PredictCommand extends BaseCommand {
                 predictor.fingerprint(),
                 separator,
                 allProbabilities + " " + csvSafe);
-        PredictedRows rows =
-                mostDoubtful == null ? new PredictedRows(options, target) : PredictedRows.ofSelection(options);
-        output.write(console, List.of(), resume, settings, files -> predict(predictor, rows, files));
+        if (mostDoubtful == null) {
+            PredictedRows rows = new PredictedRows(options, target);
+            output.runResumable(input, resume, settings, job -> predict(job, predictor, rows));
+        } else { // a selection has nothing to resume
+            output.run(input, job -> predict(job, predictor, PredictedRows.ofSelection(options)));
+        }
     }
 
-    private void predict(TextPredictor predictor, PredictedRows rows, @Nullable OutputFiles files) throws IOException {
-        if (files != null) {
-            console.writing(files);
-        }
+    private void predict(Job job, TextPredictor predictor, PredictedRows rows) throws IOException {
+
         if (rows.isTable()) {
-            ColumnScan.run(InputReadings.streaming(console, input), input, rows::expect);
+            InputReadings.streaming(input).scanColumns(rows::expect);
         }
-        RecordOutput out = files == null ? console.out() : files.out(0);
+
         if (to == PredictedRows.Form.LABELS && readsOnlyLines(predictor)) {
-            exitCode = new LineRun(console, input, text -> PredictedRows.line(predictor.labelsOf(text), separator))
-                    .run(out, files);
+            sum(job.labelLines(input, text -> PredictedRows.line(predictor.labelsOf(text), separator)));
             return;
         }
-        // A selection has nothing to resume, so it gets no checkpoints.
-        DocumentRun run =
-                new DocumentRun(console, input, Rescue.NONE, mostDoubtful == null ? files : null, files == null);
-        if (predictor.recipe().encoder().isPresent()) {
-            run.expectSlowRecords();
-        }
-        exitCode = mostDoubtful == null
-                ? writeAll(run, predictor, rows, out, files)
-                : writeMostDoubtful(run, new DoubtfulSink(predictor, mostDoubtful, rows, out, this::note), files);
-        out.flush();
+        JobResult result = mostDoubtful == null
+                ? writeAll(job, predictor, rows)
+                : writeMostDoubtful(
+                        job, predictor, new DoubtfulSink(predictor, mostDoubtful, rows, job.out(), this::note));
+        job.out().flush();
         console.tell(notices, 0);
         warnAboutContext(predictor);
         EncoderMessages.warnIfTruncated(console, predictor.recipe());
-        run.sum();
+        sum(result);
     }
 
-    private int writeAll(
-            DocumentRun run, TextPredictor predictor, PredictedRows rows, RecordOutput out, @Nullable OutputFiles files)
-            throws IOException {
-        return run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
-            @Override
-            public void write(InputDocument document, Supplier<String> record) throws IOException {
-                if (document instanceof InputDocument.Text text) {
-                    note(text);
-                }
-                out.write(record.get());
-            }
+    private JobResult writeAll(Job job, TextPredictor predictor, PredictedRows rows) throws IOException {
+        RecordOutput out = job.out();
+        return job.records(input)
+                .withSlowRecords(predictor.recipe().encoder().isPresent())
+                .run(document -> record(document, predictor, rows), new RecordSink<Supplier<String>>() {
+                    @Override
+                    public void write(InputDocument document, Supplier<String> record) throws IOException {
+                        if (document instanceof InputDocument.Text text) {
+                            note(text);
+                        }
+                        out.write(record.get());
+                    }
 
-            @Override
-            public void skip(InputDocument document) throws IOException {
-                rows.skip(ownRow(document), () -> result((InputDocument.Text) document, predictor));
-                if (files != null) {
-                    files.requireHeader(0, rows.headerLine());
-                }
-            }
+                    @Override
+                    public void skip(InputDocument document) throws IOException {
+                        rows.skip(ownRow(document), () -> result((InputDocument.Text) document, predictor));
+                        job.requireHeader(rows.headerLine());
+                    }
 
-            @Override
-            public void end(InputDocuments documents) throws IOException {
-                documents
-                        .header()
-                        .flatMap(rows::staleColumn)
-                        .ifPresent(column -> console.complain("columns such as " + MalformedDataException.quote(column)
-                                + " are from an earlier run and unchanged"));
-                out.write(rows.end(documents.header(), documents.blank()));
-                rows.correct(documents.notices());
-            }
-        });
+                    @Override
+                    public void end(InputDocuments documents) throws IOException {
+                        documents
+                                .header()
+                                .flatMap(rows::staleColumn)
+                                .ifPresent(column ->
+                                        console.complain("columns such as " + MalformedDataException.quote(column)
+                                                + " are from an earlier run and unchanged"));
+                        out.write(rows.end(documents.header(), documents.blank()));
+                        rows.correct(documents.notices());
+                    }
+                });
     }
 
-    private int writeMostDoubtful(DocumentRun run, DoubtfulSink sink, @Nullable OutputFiles files) throws IOException {
-        int code = run.run(sink::score, sink);
-        if (code != ExitCode.DONE && sink.size() == 0 && files != null) {
-            files.keepExisting();
+    private JobResult writeMostDoubtful(Job job, TextPredictor predictor, DoubtfulSink sink) throws IOException {
+        JobResult result = job.records(input)
+                .withSlowRecords(predictor.recipe().encoder().isPresent())
+                .run(sink::score, sink);
+        if (!result.isSuccess() && sink.size() == 0 && output.toFile()) {
+            job.keepExisting();
         } else if (!sink.isFull()) {
             console.complain("selected only " + NumberFormats.count(sink.size(), "row")
                     + "; the input has no other distinct texts that the model was not trained on");
         }
-        return code;
+        return result;
     }
 
     /** Returns whether the input is files of lines, and the model is quick and reads nothing but their text. */
@@ -280,7 +274,7 @@ public final class PredictCommand extends BaseCommand {
                     || content.length() > LONGEST_PARAGRAPH
                     || content.strip().contains("\n");
         }
-        boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
+        boolean guessedText = inputOptions.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {
             notices.add(
                     "the whole file is one text; for one text per line, add --from lines, and for a table without a header, --text-column with a number",
@@ -291,7 +285,7 @@ public final class PredictCommand extends BaseCommand {
     /** Predicts on a worker thread. */
     private Supplier<String> record(InputDocument document, TextPredictor predictor, PredictedRows rows) {
         if (to == PredictedRows.Form.LABELS && document instanceof InputDocument.Text text) {
-            LineRun.requireText(text);
+            LabelledLines.requireText(text);
         }
         return switch (ownRow(document)) {
             case InputDocument.Failed failure -> rows.prepare(failure);

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.internal.arguments.GivenArguments;
-import org.parasift.cli.internal.recovery.InPlaceLog;
 import org.parasift.cli.output.ShellWords;
+import org.parasift.io.internal.cleaning.InPlaceLog;
 import org.parasift.train.internal.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,15 +1,8 @@
 /**
  * The commands that apply a model to articles: {@code clean}, {@code templates}, {@code classify}, {@code predict},
- * {@code explain} and {@code restore}. Start with {@link org.parasift.cli.command.cleaning.CleanCommand}, then read
- * {@code CleanRun}, {@code RecordCleaner}, {@code StreamSink} and {@code FolderSink}. The commands build on these packages:
- *
- * <ul>
- *   <li>{@code org.parasift.cli.internal.run}: reading the input and distributing it to threads
- *   <li>{@code org.parasift.cli.internal.folder}: output folders and cleaning in place
- *   <li>{@code org.parasift.cli.internal.recovery}: the log and the rejects
- *   <li>{@code org.parasift.cli.internal.client}: the Python client's protocol
- *   <li>{@code org.parasift.cli.internal.explain}: the text that {@code explain} prints
- * </ul>
+ * {@code explain} and {@code restore}. Start with {@link org.parasift.cli.command.cleaning.CleanCommand}. Each checks its options,
+ * runs a {@link org.parasift.io.internal.job.Job} and prints the result. {@code org.parasift.cli.internal.explain} has the text that
+ * {@code explain} prints.
  *
  * <p>Internal: not part of the API.
  */

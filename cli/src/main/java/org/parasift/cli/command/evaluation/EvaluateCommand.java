@@ -113,7 +113,7 @@ public final class EvaluateCommand extends BaseCommand {
         refuse("--label-separator", "requires a model from train --multi-label");
         Model read = model.read(console);
         Corpus all = columns.readForModel(console, data, read.manifest());
-        model.templateCoverage().check(all, console);
+        model.checkTemplates(all, console);
         if (!model.hasDropLabels() && TopicTrial.appliesTo(read, all)) {
             evaluateTopic(model.withThresholds(read), all);
         } else {

@@ -195,7 +195,7 @@ public final class TuneCommand extends BaseCommand {
             throw withoutLabel(read.labels(), given.isForCleaning() ? "; for cleaning, " + DropLabels.ADVICE : "");
         }
         Corpus all = columns.readForModel(console, data, read.manifest());
-        model.templateCoverage().check(all, console);
+        model.checkTemplates(all, console);
         if (!model.hasDropLabels() && TopicTrial.appliesTo(read, all)) {
             return tuneTopic(model.withThresholds(read), all, resolved(given.ofTopic(), TopicTrial.LABELS));
         }

@@ -14,11 +14,11 @@ import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
-import org.parasift.cli.command.options.UnlabelledArticle;
-import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TrainingText;
+import org.parasift.io.internal.job.UnlabelledArticle;
+import org.parasift.io.internal.job.UnlabelledArticles;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
@@ -93,7 +93,7 @@ public final class AdaptCommand extends BaseCommand {
         Model read = model.readNews(console);
         List<UnlabelledArticle> crawl = labels == null
                 ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())
-                : UnlabelledArticles.read(console, unlabelled, columns);
+                : UnlabelledArticles.readBesideLabels(console, unlabelled, columns.readOptions());
 
         if (crawl.size() < MIN_ARTICLES) {
             String found = NumberFormats.count(crawl.size(), "article");

@@ -14,9 +14,9 @@ final class CleanWithModel {
     private CleanWithModel() {}
 
     /** Returns the command that reads the same input as the running one, and cleans it with a model. */
-    static String line(CommandSpec running, InputOptions input, Path model) {
+    static String line(CommandSpec running, List<String> inputs, Path model) {
         List<String> words = new ArrayList<>(List.of("parasift", "clean", "-m", model.toString()));
-        List<String> files = input.names().stream()
+        List<String> files = inputs.stream()
                 .map(name -> name.matches("(?s)-.+") ? "./" + name : name)
                 .toList();
         words.addAll(files);

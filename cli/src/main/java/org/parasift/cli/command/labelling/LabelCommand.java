@@ -1,13 +1,11 @@
 package org.parasift.cli.command.labelling;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
@@ -18,11 +16,7 @@ import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.IdCheck;
-import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.UnlabelledArticles;
-import org.parasift.cli.internal.TemplateCoverage;
+import org.parasift.cli.command.options.JobCommand;
 import org.parasift.cli.label.ArticleSample;
 import org.parasift.cli.label.ComparedInput;
 import org.parasift.cli.label.DesktopBrowser;
@@ -32,8 +26,9 @@ import org.parasift.cli.label.LabelServer;
 import org.parasift.cli.label.Labelling;
 import org.parasift.cli.label.ModelSaving;
 import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.job.IdCheck;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -58,11 +53,8 @@ import picocli.CommandLine.Option;
                   parasift label other.csv -o test.csv --blind
                   parasift label crawl.jsonl.gz -o mysite.csv --any-topic
                   parasift label crawl/ -o mysite.csv --no-browser --port 8123""")
-public final class LabelCommand extends BaseCommand {
+public final class LabelCommand extends JobCommand {
     private static final int MAX_PORT = 65535;
-
-    @Mixin
-    private final InputOptions input = new InputOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -129,9 +121,10 @@ public final class LabelCommand extends BaseCommand {
         CleaningLabels names = CleaningLabels.of(read);
         ModelSaving.Output output = new ModelSaving.Output(
                 file,
-                CleanWithModel.line(spec, input, file),
+                CleanWithModel.line(spec, input.names(), file),
                 adapted -> ModelOutput.write(console, names.named(adapted), file));
-        Optional<ComparedInput.Articles> whole = input.isRereadable() ? Optional.of(this::readAgain) : Optional.empty();
+        Optional<ComparedInput.Articles> whole =
+                input.isRereadable() ? Optional.of(input::readAgain) : Optional.empty();
         return new ModelSaving(
                 output,
                 cleaner(model, read),
@@ -142,17 +135,6 @@ public final class LabelCommand extends BaseCommand {
     /** Returns the cleaner of a {@code clean} command whose only options are those of the model. */
     private static ArticleCleaner cleaner(ModelOption option, Model model) {
         return ArticleCleaner.of(new MarkupOptions().read(option, model).applyTo(ParagraphClassifier.of(model)));
-    }
-
-    /** The first reading has reported the unreadable records. */
-    private void readAgain(Consumer<InputDocument.Text> action) throws IOException {
-        try (InputDocuments documents = input.open(InputStream.nullInputStream())) {
-            while (documents.hasNext()) {
-                if (documents.next() instanceof InputDocument.Text text) {
-                    action.accept(text);
-                }
-            }
-        }
     }
 
     /** Waits until the user stops the server, from the page or with Ctrl-C, and prints a summary. */
@@ -185,11 +167,9 @@ public final class LabelCommand extends BaseCommand {
                 ? InputDocument.Text::labelledSite
                 : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
         ArticleSample articles = new ArticleSample(sample, site);
-        input.selectColumns(spec, console);
-        input.qualifyIds(new IdCheck(true), console);
-        try (InputDocuments documents = input.open(console)) {
-            UnlabelledArticles.read(console, documents, input.strict(), articles::add);
-        }
+        input.selectColumns();
+        input.qualifyIds(new IdCheck(true));
+        input.read(articles::add);
         if (articles.seen() > sample) {
             console.say("articles  " + sample + " of " + NumberFormats.grouped(articles.seen())
                     + ", sampled at random (see --sample)");
@@ -201,7 +181,7 @@ public final class LabelCommand extends BaseCommand {
         Collection<Labelling.Source> sources = articles.sources();
         TemplateCoverage coverage = model.templateCoverage();
         sources.forEach(source -> coverage.add(source::site));
-        coverage.warn(console);
+        coverage.warn(console::complain);
         return sources;
     }
 }

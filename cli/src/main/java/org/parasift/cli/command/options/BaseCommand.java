@@ -15,6 +15,9 @@ import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.internal.arguments.Hints;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.output.MarkedOutput;
+import org.parasift.io.internal.output.ProtectedFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
@@ -29,15 +32,13 @@ import picocli.CommandLine.Spec;
 public abstract class BaseCommand implements Callable<Integer> {
     public Console console;
 
-    public OverwriteGuard guard;
+    public ProtectedFiles guard;
 
     @Spec
     public CommandSpec spec;
 
     /** The {@link ExitCode}, for a command that reports an error without throwing it. */
     protected int exitCode = ExitCode.DONE;
-
-    private final NestedOutputs nestedOutputs = new NestedOutputs();
 
     /** Sets the command's streams. */
     public final BaseCommand on(Console streams) {
@@ -51,19 +52,29 @@ public abstract class BaseCommand implements Callable<Integer> {
     public final Integer call() throws IOException {
         Optional<String> misplaced = Hints.misplacedModel(spec, List.of());
         check(misplaced.isEmpty(), misplaced.orElse(""));
-        Optional<InputOptions> input = InputOptions.of(spec);
-        if (input.isPresent()) {
-            nestedOutputs.exclude(spec, input.get());
-        }
+        findInput();
         console.reading(sources());
         guard = checkFiles();
         Optional<MarkedOutput> unnamed = unnamedOutput();
-        nestedOutputs.tell(console);
-        run();
+        runChecked();
         unnamed.ifPresent(MarkedOutput::markFinished);
-        nestedOutputs.markFinished();
+
         console.out().flush();
         return exitCode;
+    }
+
+    /** Finds the input before the files are checked. */
+    void findInput() throws IOException {}
+
+    /** Runs the command once the files are checked. */
+    void runChecked() throws IOException {
+        run();
+    }
+
+    /** Returns the settings that select the files in a folder of articles. */
+    ReadSettings folderSettings() {
+        OptionSpec from = spec.findOption("--from");
+        return ReadSettings.DEFAULT.withFormat(from == null ? null : from.getValue());
     }
 
     /** Lists the inputs from which the results are derived, and which determine who may read them. */
@@ -101,15 +112,17 @@ public abstract class BaseCommand implements Callable<Integer> {
         return Optional.of(output);
     }
 
-    /** Marks the output folders that lie inside an input folder, so that later runs do not read them. Call it before filling one. */
-    protected final void markOutputFolders() throws IOException {
-        nestedOutputs.markFolders();
+    /** Checks that no output replaces an input. Commands with other output options override this. */
+    protected ProtectedFiles checkFiles() throws IOException {
+        Set<String> options = Set.of("--output", "--report", "--json", "--predictions");
+        return protect(options, OverwriteGuard.outputs(spec, options), false, false);
     }
 
-    /** Checks that no output replaces an input. Commands with other output options override this. */
-    protected OverwriteGuard checkFiles() throws IOException {
-        Set<String> options = Set.of("--output", "--report", "--json", "--predictions");
-        return new OverwriteGuard(spec, options, OverwriteGuard.outputs(spec, options), false, false);
+    /** Checks the files of a command that overrides {@link #checkFiles}; see {@link OverwriteGuard#check}. */
+    protected final ProtectedFiles protect(
+            Set<String> outputOptions, List<OverwriteGuard.Output> outputs, boolean inPlace, boolean fillsFolder)
+            throws IOException {
+        return new OverwriteGuard(spec, folderSettings()).check(outputOptions, outputs, inPlace, fillsFolder);
     }
 
     /** Fails with a usage error unless the condition holds. */

@@ -33,6 +33,11 @@ public final class ReportOption {
         return file != null;
     }
 
+    /** Returns the file, or null if no report is wanted. */
+    public @Nullable Path file() {
+        return file;
+    }
+
     /** Returns whether the report goes to standard output. */
     public boolean instead() {
         return OptionValues.isDash(file);

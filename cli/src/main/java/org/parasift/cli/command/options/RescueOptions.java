@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.cli.output.Console;
-import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -89,19 +86,6 @@ public final class RescueOptions {
             throw new InputException(file.toString(), e.line(), problem.toString(), e);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
-        }
-    }
-
-    /** Warns about the listed ids that are not among those found in the input. */
-    public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
-        tell(console, "--keep-ids", rescue.unmatched(found));
-        tell(console, "--drop-ids", rescue.unmatchedDrops(found));
-    }
-
-    private static void tell(Console console, String option, Set<String> ids) {
-        if (!ids.isEmpty()) {
-            console.complain(option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: "
-                    + Rescue.quoteFirst(ids));
         }
     }
 }

@@ -8,16 +8,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.output.Console;
-import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.job.Job;
+import org.parasift.io.internal.job.JobInput;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.write.OutputNames;
 import org.parasift.io.internal.write.OutputTarget;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -36,15 +33,6 @@ public final class SingleOutputOption {
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec verb;
-
-    public interface Body {
-        void write(RecordOutput out) throws IOException;
-    }
-
-    public interface FilesBody {
-        /** Writes to the files, or to standard output where there are none. */
-        void write(@Nullable OutputFiles files) throws IOException;
-    }
 
     public boolean toFile() {
         return file().isPresent();
@@ -130,50 +118,23 @@ public final class SingleOutputOption {
         return verb.name() + "." + (List.of("csv", "tsv", "jsonl", "json").contains(to) ? to : "txt");
     }
 
-    private boolean isInput(Path file) throws IOException {
-        for (ArgSpec inputs : Objects.requireNonNull(verb).positionalParameters()) {
-            for (String name : inputs.stringValues()) {
-                Path input = Path.of(name);
-                if (Files.exists(file) && Files.exists(input) && Files.isSameFile(file, input)) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    /** Runs, and completes the file if there is one. */
-    public void write(Console console, Body body) throws IOException {
-        write(console, List.of(), false, () -> "", files -> body.write(files == null ? console.out() : files.out(0)));
-    }
-
-    /**
-     * Opens this file and the others, runs, and completes them. They are no more readable than the input.
-     *
-     * @param command describes the run, which must be the same to resume it
-     */
-    public void write(Console console, List<Path> others, boolean resume, Supplier<String> command, FilesBody body)
-            throws IOException {
+    /** Returns the file, if one was named, after creating the folder that was named instead of it. */
+    public Optional<Path> prepare() throws IOException {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
             Files.createDirectories(folder.get());
         }
-        List<Path> paths = Stream.concat(file().stream(), others.stream()).toList();
-        if (paths.isEmpty()) {
-            body.write(null);
-            return;
-        }
-        for (Path path : paths) {
-            if (!isInput(path)) { // a file that is changed in place keeps its permissions
-                console.readers().restrict(path);
-            }
-        }
-        try (OutputFiles files = OutputFiles.open(paths, resume, command.get())) {
-            body.write(files);
-            if (toFile()) {
-                files.keepExistingIfUndecodable();
-            }
-            files.complete();
-        }
+        return file();
+    }
+
+    /** Runs a job into this output. */
+    public void run(JobInput input, Job.Body body) throws IOException {
+        Job.run(input.context(), input.names(), prepare(), body);
+    }
+
+    /** Runs a job that can be resumed, which requires the same settings. */
+    public void runResumable(JobInput input, boolean resume, Supplier<String> settings, Job.Body body)
+            throws IOException {
+        Job.runResumable(input.context(), input.names(), prepare(), List.of(), resume, settings, body);
     }
 }

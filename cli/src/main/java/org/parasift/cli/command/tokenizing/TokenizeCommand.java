@@ -2,16 +2,13 @@ package org.parasift.cli.command.tokenizing;
 
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.JobCommand;
 import org.parasift.cli.command.options.SingleOutputOption;
-import org.parasift.cli.internal.run.DocumentRun;
-import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.job.Job;
+import org.parasift.io.internal.job.JobResult;
+import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.write.JsonArray;
-import org.parasift.io.internal.write.Rescue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,9 +33,7 @@ import picocli.CommandLine.Option;
                   echo "Iraq's PM: 3,000 US-led troops" | parasift tokenize - --to tsv
                   parasift tokenize articles.csv -o tokens.jsonl
                   parasift tokenize texts.txt.gz --from lines -o tokens.txt""")
-public final class TokenizeCommand extends BaseCommand {
-    @Mixin
-    private final InputOptions input = new InputOptions();
+public final class TokenizeCommand extends JobCommand {
 
     @Mixin
     private final SingleOutputOption output = new SingleOutputOption();
@@ -61,24 +56,21 @@ public final class TokenizeCommand extends BaseCommand {
     protected void run() throws IOException {
         check(!resume || output.toFile(), "--resume requires -o FILE");
         to = output.format(to, List.of(OutputFormat.values()));
-        input.emptyRows = true;
-        input.ambiguousRows = true;
-        input.selectColumns(spec, console);
-        output.write(console, List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
+        input.readEmptyRows();
+        input.readAmbiguousRows();
+        input.selectColumns();
+        output.runResumable(input, resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
     }
 
-    private void tokenize(@Nullable OutputFiles files) throws IOException {
-        if (files != null) {
-            console.writing(files);
-        }
-        RecordOutput out = files == null ? console.out() : files.out(0);
+    private void tokenize(Job job) throws IOException {
+
+        RecordOutput out = job.out();
         TokenRecords records = new TokenRecords(to);
-        JsonArray array = new JsonArray(to == OutputFormat.JSON, files != null && files.isContinued(0));
-        if (files == null || files.records() == 0) {
+        JsonArray array = new JsonArray(to == OutputFormat.JSON, job.isContinued());
+        if (job.isAtStart()) {
             out.write(records.header());
         }
-        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
-        exitCode = run.run(records::formatIfShort, (document, formatted) -> {
+        JobResult result = job.records(input).run(records::formatIfShort, (document, formatted) -> {
             out.write(array.separator());
             if (formatted.isPresent()) {
                 out.write(formatted.get());
@@ -88,6 +80,6 @@ public final class TokenizeCommand extends BaseCommand {
         });
         out.write(array.end());
         out.flush();
-        run.sum();
+        sum(result);
     }
 }

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
+import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.InputException;
@@ -40,7 +40,7 @@ final class Seeds {
     static boolean are(List<Path> data, Console console) throws IOException {
         return data.size() == 1
                 && Files.isDirectory(data.getFirst())
-                && OverwriteGuard.same(data.getFirst(), folder(console));
+                && ProtectedFiles.same(data.getFirst(), folder(console));
     }
 
     /** Reads the seeds. They only add a warning to training on other data, so unreadable seeds count as none. */

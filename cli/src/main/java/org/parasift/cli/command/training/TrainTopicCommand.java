@@ -13,12 +13,9 @@ import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
-import org.parasift.cli.command.options.UnlabelledArticles;
-import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.features.internal.vectors.VectorTable;
-import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.field.FieldNames;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.job.UnlabelledArticles;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -172,10 +169,11 @@ public final class TrainTopicCommand extends BaseCommand {
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
-        ReadSettings options = columns.readOptions();
-        try (InputDocuments documents = CommandColumns.open(List.of(source), options, console)) {
-            UnlabelledArticles.read(
-                    console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
-        }
+        UnlabelledArticles.forEach(
+                console,
+                List.of(source),
+                columns.readOptions(),
+                columns.strict(),
+                text -> into.add(TopicExample.of(text, onTopic)));
     }
 }

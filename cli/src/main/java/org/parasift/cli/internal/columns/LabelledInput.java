@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.cli.command.ReadingOptions;
 import org.parasift.cli.internal.arguments.GivenArguments;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
@@ -84,7 +85,7 @@ public final class LabelledInput {
     /** Reads a file after the first of a run. It may have the default names instead of that file's columns. */
     public void asFurtherFile() {
         Set<Field> given = columns().keySet().stream()
-                .filter(CommandColumns.given(command))
+                .filter(ReadingOptions.given(command))
                 .collect(Collectors.toSet());
         options = FurtherColumns.of(source, options, given, console::complain);
     }
@@ -101,7 +102,7 @@ public final class LabelledInput {
             requested.remove(Field.PARAGRAPH); // texts with several labels are never joined into articles
         }
         ColumnRequest request =
-                ColumnRequest.of(requested, CommandColumns.given(command), TrainingColumns.in(manifest), false);
+                ColumnRequest.of(requested, ReadingOptions.given(command), TrainingColumns.in(manifest), false);
         LabelledReader reader = new LabelledReader(source, options, request, training, console::complain);
         options = reader.options();
         if (rest.isPresent()) {

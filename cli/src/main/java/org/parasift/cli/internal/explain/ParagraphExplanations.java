@@ -28,6 +28,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -35,7 +36,6 @@ import org.parasift.io.internal.predictions.DetailedRecords;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.report.Context;
 
 /** Explains an article's topic, and the predictions for its paragraphs and segments. */
@@ -68,12 +68,12 @@ public final class ParagraphExplanations {
         this.topicWords = topicWords;
     }
 
-    /** Returns the explanation of an article. Throws {@link InputException} if it lacks the selected paragraph. */
+    /** Returns the explanation of an article. Throws {@link InvalidInputException} if it lacks the selected paragraph. */
     public String of(InputDocument.Text document) {
         Article article = document.article();
         int all = article.paragraphs().size();
         if (paragraph != null && (paragraph < 0 || paragraph >= all)) {
-            throw new InputException(
+            throw new InvalidInputException(
                     InputFiles.shown(document.origin().file()),
                     0,
                     "paragraph " + paragraph + " of article " + MalformedDataException.quote(document.id()),

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ModelFingerprint;
+import org.parasift.io.internal.job.ModelFingerprint;
 
 /** The commands on an article with a plain advertisement and plain gossip. */
 class UnrelatedParagraphsTest {

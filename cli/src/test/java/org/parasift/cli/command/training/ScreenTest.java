@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.output.RecordOutput;
 
 /** What gives way when a summary is longer than the screen. */
 class ScreenTest {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Samples;
+import org.parasift.io.internal.output.ResultMarks;
 
 /** A run replaces only the files that the user has named, and its own unedited results. */
 class OwnFilesTest {

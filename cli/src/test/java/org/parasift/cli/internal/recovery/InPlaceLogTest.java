@@ -21,6 +21,7 @@ import org.parasift.cli.Run;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.cli.testing.FolderState;
 import org.parasift.cli.testing.Samples;
+import org.parasift.io.internal.cleaning.InPlaceLog;
 
 /** Every run in place leaves a log that undoes it, and no later run replaces that log. */
 @DisabledOnOs(OS.WINDOWS)

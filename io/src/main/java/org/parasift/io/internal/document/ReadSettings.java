@@ -17,6 +17,9 @@ import org.parasift.io.internal.markup.HtmlText;
 
 /** Adds to {@link ReadOptions} the settings that only the command line and Spark need. Immutable. */
 public final class ReadSettings implements Serializable {
+    /** The manifest key that counts a model's training texts with several lines, if they are common. */
+    public static final String SEVERAL_LINES = "data.severalLines";
+
     /** The settings of a command that is given no option. */
     public static final ReadSettings DEFAULT = of(ReadOptions.DEFAULT);
 
@@ -114,6 +117,11 @@ public final class ReadSettings implements Serializable {
 
     public ReadSettings withWholeRecords(boolean isSet) {
         return with(Flag.WHOLE_RECORDS, isSet);
+    }
+
+    /** Reads table and JSON texts in the same way as the training texts that a model's manifest describes. */
+    public ReadSettings forModel(Map<String, String> manifest) {
+        return withWholeRecords(manifest.containsKey(SEVERAL_LINES));
     }
 
     public boolean blankRows() {

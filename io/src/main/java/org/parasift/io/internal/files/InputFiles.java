@@ -24,6 +24,12 @@ public final class InputFiles {
         return name.equals(STANDARD_INPUT) ? "standard input" : name;
     }
 
+    /** Returns whether an input can be read more than once, which a pipe cannot. */
+    public static boolean isRereadable(String name) {
+        Path path = Path.of(name);
+        return !name.equals(STANDARD_INPUT) && (Files.isRegularFile(path) || Files.isDirectory(path));
+    }
+
     /** Returns the id of a file's record: its name without folders and suffixes. */
     public static String id(String name) {
         return withoutSuffix(fileName(name));

@@ -2,8 +2,10 @@ package org.parasift.io.internal.read;
 
 import java.util.List;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.fasttext.FastTextLine;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -50,5 +52,15 @@ public final class LabelledLines {
                         && !record.article().paragraphs().isEmpty()
                 ? new InputDocument.Text(record.id(), Article.of(record.id(), List.of(text(line))), record.origin())
                 : record;
+    }
+
+    /** Fails a blank line, for a command that writes one label per line. */
+    public static void requireText(InputDocument.Text line) {
+        if (line.origin().format() == Format.LINES
+                && line.article().paragraphs().isEmpty()) {
+            String number = line.id().substring(line.id().lastIndexOf(':') + 1);
+            throw new InvalidInputException(
+                    InputFiles.shown(line.origin().file()), Long.parseLong(number), "a blank line", "a text");
+        }
     }
 }

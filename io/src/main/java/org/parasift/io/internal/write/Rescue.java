@@ -14,6 +14,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.ids.QualifiedId;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.MalformedDataException;
 
@@ -119,6 +120,19 @@ public final class Rescue implements Serializable {
         Set<String> missing = new LinkedHashSet<>(droppedIds);
         found.forEach(id -> exactSpellings(id).forEach(missing::remove));
         return missing;
+    }
+
+    /** Returns the warnings about the listed ids that are not among those found in the input. */
+    public List<String> warnings(Collection<String> found) {
+        return Stream.concat(warning("--keep-ids", unmatched(found)), warning("--drop-ids", unmatchedDrops(found)))
+                .toList();
+    }
+
+    private static Stream<String> warning(String option, Set<String> ids) {
+        return ids.isEmpty()
+                ? Stream.empty()
+                : Stream.of(option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: "
+                        + quoteFirst(ids));
     }
 
     /** Returns the lines that keep an id. An id that several records have keeps them all. */

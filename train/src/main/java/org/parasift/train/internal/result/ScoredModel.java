@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
@@ -54,7 +55,7 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
                     }
                 });
         manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
-        manifest.remove(TrainingManifest.SEVERAL_LINES); // it would make clean read each article as one text
+        manifest.remove(ReadSettings.SEVERAL_LINES); // it would make clean read each article as one text
         manifest.put("base", baseName);
         manifest.put("calibration", "that of the base model");
         // A model from scratch has this key, and a program must find it whichever model is saved.

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
@@ -20,8 +21,6 @@ import org.parasift.train.internal.wording.ReadLog;
 
 /** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 public final class TrainingManifest {
-    /** The number of plain texts with several lines; absent unless that is more than a tenth of them. */
-    public static final String SEVERAL_LINES = "data.severalLines";
 
     public static final String LABELS = "data.labels";
 
@@ -89,7 +88,7 @@ public final class TrainingManifest {
                 .filter(row -> corpus.standalone() && row.text().contains("\n"))
                 .count();
         if (severalLines > corpus.counted().size() / 10) {
-            manifest.put(SEVERAL_LINES, Long.toString(severalLines));
+            manifest.put(ReadSettings.SEVERAL_LINES, Long.toString(severalLines));
         }
         ReadLog.of(corpus.warnings()).namedCharset().ifPresent(name -> manifest.put(TrainingColumns.ENCODING, name));
         if (corpus.replaced() > 0) {

@@ -1,7 +1,0 @@
-package org.parasift.cli.command.options;
-
-import org.parasift.classify.ArticleInput;
-import org.parasift.text.Article;
-
-/** An unlabelled article with its boilerplate. The site and the title are empty if unknown. */
-public record UnlabelledArticle(Article article, String site, String title) implements ArticleInput {}
