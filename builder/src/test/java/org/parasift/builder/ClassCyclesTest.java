@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.builder.bench.QualityCommands;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.Engine;
+import org.parasift.classify.internal.model.NewsEngine;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
@@ -78,6 +80,11 @@ class ClassCyclesTest {
                 .filter(Matcher::matches)
                 .forEach(use -> USES.computeIfAbsent(use.group(1), any -> new TreeSet<>())
                         .add(use.group(2)));
+        // A sealed class must list its subclasses. ClassifyLayersTest checks that these two do not use them.
+        for (Class<?> sealed : List.of(Engine.class, NewsEngine.class)) {
+            Set<String> uses = USES.getOrDefault(sealed.getName(), new TreeSet<>());
+            Stream.of(sealed.getPermittedSubclasses()).map(Class::getName).forEach(uses::remove);
+        }
         Map<String, Set<String>> reached = new TreeMap<>();
         USES.keySet().forEach(name -> reached.put(name, reachedFrom(name)));
         for (String name : USES.keySet()) {

@@ -11,6 +11,7 @@ import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.classify.internal.text.html.HtmlStrings;
@@ -221,7 +222,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
      */
     public ArticleCleaner topicThreshold(double probability) {
-        return withModel(model -> model.withSubjectThreshold(probability));
+        return withModel(model -> NewsModel.withTopicThreshold(model, probability));
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.features.internal.encoder.EncoderException;
@@ -80,7 +80,7 @@ public final class ModelFile {
      */
     public static Model read(Path file) throws IOException {
         ModelImpl model = read(file, ModelSections::parse);
-        model.recipe().encoder().ifPresent(encoder -> encoder.searchNear(file));
+        model.engine().recipe().encoder().ifPresent(encoder -> encoder.searchNear(file));
         return model;
     }
 

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.TextLists;
 import org.parasift.classify.internal.format.BuiltIn;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.text.Article;
 
@@ -83,7 +86,7 @@ public final class ParagraphClassifier {
 
     private static ParagraphClassifier load(Path file, List<Path> encoders) throws IOException {
         Model model = ModelFile.read(file);
-        ModelFile.openEncoder(ModelImpl.of(model).recipe(), file, encoders);
+        ModelFile.openEncoder(ModelImpl.of(model).engine().recipe(), file, encoders);
         return of(model);
     }
 
@@ -152,7 +155,7 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if a text is HTML and {@code parasift-io} is absent
      */
     public List<Verdict> classifyTexts(List<String> texts) {
-        return TextLists.map(texts, delegate.model().recipe(), this::classifyText);
+        return TextLists.map(texts, delegate.model().engine().recipe(), this::classifyText);
     }
 
     /**
@@ -282,7 +285,7 @@ public final class ParagraphClassifier {
 
     /** {@return the columns that must accompany each text, because the model was trained with them; usually none} */
     public List<String> featureColumns() {
-        return delegate.model().featureColumns();
+        return delegate.model().engine().recipe().columnNames();
     }
 
     /**
@@ -298,12 +301,12 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if the model has no such label
      */
     public List<WordEffect> strongestWords(String label) {
-        return delegate.model().strongestWords(label);
+        return FeatureWeights.of(delegate.model()).strongestWords(label);
     }
 
     /** {@return the thresholds that were set with {@link #withThreshold}, by label} */
     public SortedMap<String, Double> thresholds() {
-        return delegate.model().thresholds();
+        return ModelLabels.of(delegate.model()).thresholds();
     }
 
     /**
@@ -335,7 +338,8 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if the model has no such label, or the probability is not between 0 and 1
      */
     public ParagraphClassifier withThreshold(String label, double probability) {
-        return new ParagraphClassifier(delegate.with(delegate.model().withThreshold(label, probability)));
+        return new ParagraphClassifier(
+                delegate.with(ModelLabels.of(delegate.model()).withThreshold(label, probability)));
     }
 
     /**
@@ -357,7 +361,7 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
      */
     public ParagraphClassifier topicThreshold(double probability) {
-        return new ParagraphClassifier(delegate.with(delegate.model().withSubjectThreshold(probability)));
+        return new ParagraphClassifier(delegate.with(NewsModel.withTopicThreshold(delegate.model(), probability)));
     }
 
     /**

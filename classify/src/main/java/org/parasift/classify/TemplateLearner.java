@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.template.ArticleFilter;
 import org.parasift.classify.internal.parts.template.ArticleLines;
 import org.parasift.classify.internal.parts.template.Candidates;
@@ -92,7 +93,7 @@ public final class TemplateLearner {
      * @throws IllegalArgumentException unless the model has two labels, one of them to drop
      */
     public static TemplateLearner of(ParagraphClassifier classifier) {
-        classifier.delegate().model().requireTemplateSupport();
+        ModelLabels.of(classifier.model()).requireTemplateSupport();
         return new TemplateLearner(
                 classifier.withTemplates(SiteTemplates.NONE).anyTopic().delegate());
     }

@@ -1,6 +1,6 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
@@ -12,7 +12,7 @@ public final class BuiltInParts {
     private BuiltInParts() {}
 
     public static Segmenter segmenter() {
-        return ModelImpl.of(MODEL).segmentModel().orElseThrow();
+        return NewsModel.of(MODEL).parts().segmenter().orElseThrow();
     }
 
     public static LearnedDetector detector() {

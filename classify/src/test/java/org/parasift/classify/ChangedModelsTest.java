@@ -3,8 +3,6 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,10 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.settings.PassSettings;
@@ -48,7 +52,7 @@ class ChangedModelsTest {
 
     @Test
     void theBuiltInModelWithAnotherCalibration() {
-        assertReadBack(ModelImpl.of(BUILT_IN).with(new Calibration.Platt(0.5, 0)));
+        assertReadBack(ModelLabels.of(BUILT_IN).withCalibration(new Calibration.Platt(0.5, 0)));
     }
 
     @ParameterizedTest
@@ -69,10 +73,17 @@ class ChangedModelsTest {
 
     @Test
     void everyMethodThatReturnsAModelIsCovered() {
-        List<String> methods = Stream.of(ModelImpl.class.getMethods())
-                .filter(method ->
-                        method.getReturnType() == ModelImpl.class && !Modifier.isStatic(method.getModifiers()))
-                .map(Method::getName)
+        List<String> methods = Stream.of(
+                        Model.class,
+                        NewsModel.class,
+                        NetworkModel.class,
+                        FeatureWeights.class,
+                        ModelLabels.class,
+                        SelfChecks.class)
+                .flatMap(type -> Stream.of(type.getMethods()))
+                .filter(method -> method.getGenericReturnType().getTypeName().matches(".*\\.Model(Impl)?>?"))
+                .filter(method -> !method.getName().equals("model"))
+                .map(method -> method.getDeclaringClass().getSimpleName() + "." + method.getName())
                 .toList();
         assertThat(changes(new Random(0))).map(Change::method).hasSameElementsAs(methods);
     }
@@ -81,7 +92,7 @@ class ChangedModelsTest {
     private static void changeAtRandom(Model start, int cases) {
         for (int number = 0; number < cases * CASE_FACTOR; number++) {
             long seed = 1_000_003L * number
-                    + ModelImpl.of(start).recipe().toString().hashCode();
+                    + ModelImpl.of(start).engine().recipe().toString().hashCode();
             Random random = new Random(seed);
             List<Change> changes = new ArrayList<>(changes(random));
             Collections.shuffle(changes, random);
@@ -95,9 +106,8 @@ class ChangedModelsTest {
     private static Model changed(Model start, List<Change> changes) {
         Model model = start;
         for (Change change : changes) {
-            Model checked = ModelImpl.of(model).selfChecks().isEmpty()
-                    ? ModelImpl.of(model).withGolden(TEXTS)
-                    : model;
+            Model checked =
+                    ModelImpl.of(model).metadata().selfChecks().isEmpty() ? SelfChecks.record(model, TEXTS) : model;
             try {
                 model = change.call().apply(checked);
             } catch (IllegalArgumentException notForThisKind) {
@@ -109,8 +119,10 @@ class ChangedModelsTest {
 
     private static void assertReadBack(Model model) {
         ModelImpl read = ModelImpl.of(ModelSections.parse(ModelSections.bytes(model)));
-        assertThat(read.selfChecks()).hasSameSizeAs(ModelImpl.of(model).selfChecks());
-        assertThat(read.options()).isEqualTo(ModelImpl.of(model).options());
+        assertThat(read.metadata().selfChecks())
+                .hasSameSizeAs(ModelImpl.of(model).metadata().selfChecks());
+        assertThat(read.metadata().options())
+                .isEqualTo(ModelImpl.of(model).metadata().options());
         assertThat(predictions(read)).isEqualTo(predictions(model));
     }
 
@@ -125,13 +137,13 @@ class ChangedModelsTest {
         Model trees = StoredTrees.model();
         ModelImpl donor = ModelImpl.of(random.nextBoolean() ? trees : BUILT_IN);
         double p = random.nextDouble();
-        long[] keys = {ModelImpl.of(Models.articles()).key(0)};
+        long[] keys = {FeatureWeights.of(Models.articles()).key(0)};
         double[] weights = {random.nextGaussian()};
         Calibration calibration = random.nextBoolean()
                 ? new Calibration.Platt(0.5 + p, p)
                 : new Calibration.Isotonic(List.of(0.1, 0.9), List.of(0.0, p));
         TopicModel topic = random.nextInt(8) == 0 // rarely, because it is large
-                ? donor.topicModel().orElseThrow()
+                ? NewsModel.topicOf(donor).orElseThrow()
                 : TopicModel.of(0, keys, weights, IdfTable.learned(keys, new int[] {1}, 9), p, p);
         TopicEvidence article = new TopicEvidence(p, TopicTerms.of(keys, new double[] {1}));
         TopicCorrection correction = TopicCorrection.of(List.of(new TopicCorrection.Example(article, p < 0.5)))
@@ -139,64 +151,68 @@ class ChangedModelsTest {
         SiteTemplates templates = SiteTemplates.of(List.of(Template.of("", "Read more", Template.Action.KEEP)));
         FixedRule rule = FixedRule.values()[random.nextInt(FixedRule.values().length)];
         return List.of(
-                new Change("anySubject", Model::anySubject),
-                new Change("compact", m -> ModelImpl.of(m).compact(2)),
+                new Change("Model.anySubject", Model::anySubject),
+                new Change("FeatureWeights.compact", m -> FeatureWeights.of(m).compact(2)),
                 // Stored tree models can have a correction too.
-                new Change("with", m -> TreeParts.corrected(m, FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
-                new Change("withLabelNames", m -> ModelImpl.of(m).withLabelNames(new LabelNames("keep", "drop"))),
                 new Change(
-                        "withNetworkParts",
-                        m -> ModelImpl.of(m).withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT))),
-                new Change("withTaughtSpam", m -> ModelImpl.of(m).withTaughtSpam(TEXTS.subList(2, 3), List.of())),
-                new Change("keepOtherLanguages", Model::keepOtherLanguages),
+                        "FeatureWeights.fineTuned",
+                        m -> TreeParts.corrected(m, FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
+                new Change("ModelLabels.withNames", m -> ModelLabels.of(m).withNames(new LabelNames("keep", "drop"))),
                 new Change(
-                        "withDropLabels",
+                        "NetworkModel.withParts",
+                        m -> NetworkModel.of(m).withParts(parts -> parts.withSettings(PassSettings.DEFAULT))),
+                new Change(
+                        "NetworkModel.withTaughtSpam",
+                        m -> NetworkModel.of(m).withTaughtSpam(TEXTS.subList(2, 3), List.of())),
+                new Change("Model.keepOtherLanguages", Model::keepOtherLanguages),
+                new Change(
+                        "Model.withDropLabels",
                         model -> model.withDropLabels(
                                 model.labels().subList(1, model.labels().size()))),
                 new Change(
-                        "withLabelThresholds",
+                        "Model.withLabelThresholds",
                         model -> model.withLabelThresholds(
                                 random.doubles(model.labels().size(), 0.1, 0.9)
                                         .boxed()
                                         .toList())),
                 new Change(
-                        "withThreshold",
+                        "ModelLabels.withThreshold",
                         model -> ParagraphClassifier.of(model)
                                 .withThreshold(model.labels().getFirst(), p)
                                 .model()),
                 new Change(
-                        "withStrongestTerms",
-                        m -> ModelImpl.of(m)
+                        "FeatureWeights.withStrongestTerms",
+                        m -> FeatureWeights.of(m)
                                 .withStrongestTerms(new StrongestTerms(Collections.nCopies(
                                         m.labels().size(), List.of(new StrongestTerms.Term("word:troops", 1)))))),
-                new Change("keepUnrelated", Model::keepUnrelated),
-                new Change("with", m -> ModelImpl.of(m).with(calibration)),
+                new Change("Model.keepUnrelated", Model::keepUnrelated),
+                new Change("ModelLabels.withCalibration", m -> ModelLabels.of(m).withCalibration(calibration)),
                 new Change(
-                        "withPolicy",
+                        "Model.withPolicy",
                         m -> m.withPolicy(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
-                new Change("withBuiltInMarkup", Model::withBuiltInMarkup),
-                new Change("withDropThreshold", m -> m.withDropThreshold(1 - p)),
-                new Change("withGolden", m -> ModelImpl.of(m).withGolden(TEXTS)),
+                new Change("Model.withBuiltInMarkup", Model::withBuiltInMarkup),
+                new Change("Model.withDropThreshold", m -> m.withDropThreshold(1 - p)),
+                new Change("SelfChecks.record", m -> SelfChecks.record(m, TEXTS)),
                 new Change(
-                        "withNewsParts",
-                        m -> ModelImpl.of(m)
-                                .withNewsParts(parts -> parts.withLanguageId(
+                        "NewsModel.withParts",
+                        m -> NewsModel.of(m)
+                                .withParts(parts -> parts.withLanguageId(
                                         donor.languageIdModel().orElseThrow()))),
-                new Change("withManifest", m -> m.withManifest(p < 0.5 ? Map.of("markup", "none") : donor.manifest())),
-                new Change("withNames", m -> ModelImpl.of(m).withNames(Map.of(keys[0], "name"))),
                 new Change(
-                        "withNewsParts",
-                        m -> ModelImpl.of(m)
-                                .withNewsParts(parts ->
-                                        parts.withSegments(donor.segmentModel().orElseThrow()))),
+                        "Model.withManifest",
+                        m -> m.withManifest(p < 0.5 ? Map.of("markup", "none") : donor.manifest())),
+                new Change("FeatureWeights.withNames", m -> FeatureWeights.of(m).withNames(Map.of(keys[0], "name"))),
                 new Change(
-                        "withTopicCorrection",
-                        m -> ModelImpl.of(m).topicModel().isPresent()
-                                ? ModelImpl.of(m).withTopicCorrection(correction)
-                                : m),
-                new Change("withSubjectThreshold", m -> ModelImpl.of(m).withSubjectThreshold(p / 2)),
-                new Change("withTemplates", m -> m.withTemplates(templates)),
-                new Change("withNewsTopic", m -> ModelImpl.of(m).withNewsTopic(topic)),
-                new Change("without", m -> ModelImpl.of(m).without(rule)));
+                        "NewsModel.withParts",
+                        m -> NewsModel.of(m)
+                                .withParts(parts -> parts.withSegments(
+                                        NewsModel.of(donor).parts().segmenter().orElseThrow()))),
+                new Change(
+                        "NewsModel.withTopicCorrection",
+                        m -> NewsModel.topicOf(m).isPresent() ? NewsModel.of(m).withTopicCorrection(correction) : m),
+                new Change("NewsModel.withTopicThreshold", m -> NewsModel.withTopicThreshold(m, p / 2)),
+                new Change("Model.withTemplates", m -> m.withTemplates(templates)),
+                new Change("NewsModel.withTopic", m -> NewsModel.of(m).withTopic(topic)),
+                new Change("NewsModel.without", m -> NewsModel.of(m).without(rule)));
     }
 }

@@ -7,10 +7,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
@@ -33,8 +35,8 @@ class CloseLanguagesTest {
         ModelImpl builtIn = ModelImpl.of(ParagraphClassifier.builtIn().model());
         VectorTable table = VectorTable.of(List.of("embargo"), List.of(new float[] {1}));
         FoldedSubwords weights = FoldedSubwords.of(table, new float[] {1}, new float[] {1});
-        TopicModel topic = builtIn.topicModel().orElseThrow().withSubwords(weights, "en", margins);
-        return ModelSections.parse(ModelSections.bytes(builtIn.withNewsTopic(topic)));
+        TopicModel topic = NewsModel.topicOf(builtIn).orElseThrow().withSubwords(weights, "en", margins);
+        return ModelSections.parse(ModelSections.bytes(NewsModel.of(builtIn).withTopic(topic)));
     }
 
     private static Topic topic(Model model, String text) {
@@ -50,13 +52,12 @@ class CloseLanguagesTest {
         Article article = ParagraphSplitter.split("", text);
         assertThat(ParagraphClassifier.of(model).identifyLanguage(text)).isEqualTo("und");
         assertThat(topic(model, text).status()).isEqualTo(Topic.Status.OFF_TOPIC);
-        assertThat(ModelImpl.of(model).topicModel().orElseThrow().classify(article, ""))
-                .isEqualTo(topic(model, text));
+        assertThat(NewsModel.topicOf(model).orElseThrow().classify(article, "")).isEqualTo(topic(model, text));
     }
 
     @Test
     void fineTuningAndSavingKeepTheGroups() {
-        Model tuned = ModelImpl.of(model(GROUPS))
+        Model tuned = FeatureWeights.of(model(GROUPS))
                 .fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false))
                 .orElseThrow();
         Model read = ModelSections.parse(ModelSections.bytes(tuned));
@@ -73,7 +74,7 @@ class CloseLanguagesTest {
     void aGroupAddsNoOtherLanguage() {
         Model model = model(GROUPS);
         assertThat(topic(model, SLOVENE)).isEqualTo(Topic.NOT_CHECKED);
-        assertThat(ModelImpl.of(model).topicModel().orElseThrow().languages()).containsExactly("en");
+        assertThat(NewsModel.topicOf(model).orElseThrow().languages()).containsExactly("en");
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.text.Article;
 
 class ContextScorerTest {

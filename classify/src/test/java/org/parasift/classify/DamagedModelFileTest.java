@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.SelfChecks;
 
 /** Truncated, corrupted or inconsistent files are rejected with a clear message or read with little memory. */
 class DamagedModelFileTest {
@@ -179,7 +179,7 @@ class DamagedModelFileTest {
 
     @Test
     void aScoreMismatchIsRejected() {
-        byte[] bytes = ModelSections.bytes(ModelImpl.of(Models.articles()).withGolden(List.of("read more")));
+        byte[] bytes = ModelSections.bytes(SelfChecks.record(Models.articles(), List.of("read more")));
         byte[] other = bytes.clone();
         ByteBuffer.wrap(other).putDouble(bytes.length - 4 - 8, 0.123);
         seal(other);

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.score.Output;
@@ -103,7 +103,7 @@ class DecisionReasonsTest {
         long[] keys = {1};
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.9);
         ParagraphClassifier classifier = ParagraphClassifier.of(
-                        random.nextInt(4) == 0 ? ModelImpl.of(model).withNewsTopic(undecided) : model)
+                        random.nextInt(4) == 0 ? NewsModel.of(model).withTopic(undecided) : model)
                 .withMarkup(Markup.BUILT_IN);
         return ArticleCleaner.of(withTemplates(random.nextInt(3) == 0 ? classifier.anyTopic() : classifier));
     }

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.format.BuiltIn;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.text.ParagraphSplitter;
 
 /** The built-in model is not validated when it is loaded, and its parts are read on first use. Files are read whole. */
@@ -46,7 +47,7 @@ class DeferredPartsTest {
 
     @Test
     void theDeferredPartsAreThoseOfTheValidatedModel() {
-        assertThat(ModelImpl.of(VALIDATED).selfChecks()).isNotEmpty();
+        assertThat(ModelImpl.of(VALIDATED).metadata().selfChecks()).isNotEmpty();
         assertThat(ModelSections.bytes(ModelSections.readTrusted(BuiltIn.newsModel())))
                 .isEqualTo(ModelSections.bytes(VALIDATED));
     }
@@ -72,7 +73,8 @@ class DeferredPartsTest {
         Model model = ModelSections.readTrusted(ModelContainer.open(withDamagedOtherLanguages()));
         ParagraphClassifier classifier = ParagraphClassifier.of(model.anySubject());
 
-        assertThat(ModelImpl.of(model).cleansOtherLanguages()).isTrue();
+        assertThat(NewsModel.find(model).filter(NewsModel::cleansOtherLanguages).isPresent())
+                .isTrue();
         assertThat(segments(classifier, ENGLISH)).hasSize(4);
         assertThatThrownBy(() -> segments(classifier, GERMAN)).isInstanceOf(ModelFormatException.class);
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 
 class DropThresholdTest {
@@ -27,7 +27,7 @@ class DropThresholdTest {
         FineTuning tuning = FineTuning.of(1, 0.1, new long[0], new double[0], false);
         assertDropsFrom(
                 threshold,
-                ModelImpl.of(ParagraphClassifier.builtIn().model())
+                FeatureWeights.of(ParagraphClassifier.builtIn().model())
                         .fineTuned(tuning)
                         .orElseThrow());
     }

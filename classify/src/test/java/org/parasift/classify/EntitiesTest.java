@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.text.Entities;
@@ -24,7 +24,7 @@ class EntitiesTest {
         Model model = ParagraphClassifier.builtIn().model();
         var english = LanguageIdModelImpl.detectorOf(model.languageIdModel().orElseThrow())
                 .englishCheck();
-        return new UnitReader(ModelImpl.of(model).segmentModel().orElseThrow(), english, true, decodes)
+        return new UnitReader(NewsModel.of(model).parts().segmenter().orElseThrow(), english, true, decodes)
                 .read(ParagraphSplitter.split("a", text), true);
     }
 

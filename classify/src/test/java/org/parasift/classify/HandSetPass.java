@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkEngine;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.unrelated.Content;
@@ -44,19 +46,20 @@ final class HandSetPass {
 
     static Model model(float networkScore, Output... kinds) {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Network real = ModelImpl.of(builtIn).network().orElseThrow();
+        Network real = NetworkModel.of(builtIn).network();
         SubwordVectors vectors = real.vectors();
         Layers layers = Layers.of(real.layers().input().inputs(), 8, 1);
         layers.output().bias()[Output.SPAM.ordinal()] = networkScore;
         for (Output kind : kinds) {
             layers.output().bias()[kind.ordinal()] = 1;
         }
-        Model constant = ModelImpl.of(NetworkEngine.of(
-                        new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
-                        Recipe.articles(),
-                        ModelImpl.of(builtIn).engine().newsParts()))
-                .withPolicy(new DecisionPolicy("spam", 0.2, 0.8))
-                .withSubjectThreshold(1e-9);
+        Model constant = NewsModel.withTopicThreshold(
+                ModelImpl.of(NetworkEngine.of(
+                                new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
+                                Recipe.articles(),
+                                NewsModel.of(builtIn).parts()))
+                        .withPolicy(new DecisionPolicy("spam", 0.2, 0.8)),
+                1e-9);
 
         float[][] weights = new float[Content.COUNT][vectors.weights().size()];
         weights[Content.SOFT_NEWS.ordinal()][row("football", vectors)] = 100;
@@ -66,8 +69,8 @@ final class HandSetPass {
         weights[Content.NOTICE.ordinal()][row("cookie", vectors)] = 100;
         Regression soft = regression(Evidence.SOFT_NEWS);
         ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, 1}, weights);
-        return ModelImpl.of(constant)
-                .withNetworkParts(parts -> parts.withUnrelated(new UnrelatedModel(
+        return NetworkModel.of(constant)
+                .withParts(parts -> parts.withUnrelated(new UnrelatedModel(
                         content,
                         new Regressions(soft, soft, regression(Evidence.NOTICE), Optional.of(soft)),
                         Optional.empty(),
@@ -102,9 +105,9 @@ final class HandSetPass {
 
     /** Adds a weight for one word to the pass. */
     static Model tuned(Model model, String word, float weight) {
-        SubwordVectors vectors = ModelImpl.of(model).network().orElseThrow().vectors();
-        return ModelImpl.of(model)
-                .withNetworkParts(parts -> parts.plus(new UnrelatedTuning(
+        SubwordVectors vectors = NetworkModel.of(model).network().vectors();
+        return NetworkModel.of(model)
+                .withParts(parts -> parts.plus(new UnrelatedTuning(
                         new TreeMap<>(Map.of(row(word, vectors), weight)), new float[vectors.size()])));
     }
 

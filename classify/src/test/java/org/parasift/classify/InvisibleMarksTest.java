@@ -61,7 +61,7 @@ class InvisibleMarksTest {
         Model model = Models.trees();
         String marked = marked(new SplittableRandom(SEED), 0);
         Article article = ParagraphSplitter.split("a", marked);
-        Extractor extractor = ModelImpl.of(model).pipeline().extractor();
+        Extractor extractor = ModelImpl.of(model).engine().extractor();
         AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         AnalyzedPage same = new AnalyzedPage();

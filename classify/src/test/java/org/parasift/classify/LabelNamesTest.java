@@ -13,7 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
@@ -35,7 +39,7 @@ class LabelNamesTest {
     @CsvSource({"keep,drop", "geopolitics,spam", "1,0", "spam,on-topic"})
     void predictionsHaveTheNames(String story, String spam) {
         LabelNames names = new LabelNames(story, spam);
-        Model model = STANDARD.withLabelNames(names);
+        Model model = ModelLabels.of(STANDARD).withNames(names);
         ParagraphClassifier named = ParagraphClassifier.of(model);
         List<Explanation> before = ParagraphClassifier.of(STANDARD).explain(ARTICLE);
         Session session = new Session(model);
@@ -60,7 +64,8 @@ class LabelNamesTest {
     void cleaningRemovesTheSameTextForTheSameReasons() {
         CleanedArticle before =
                 ArticleCleaner.of(ParagraphClassifier.of(STANDARD)).clean(ARTICLE);
-        CleanedArticle after = ArticleCleaner.of(ParagraphClassifier.of(STANDARD.withLabelNames(REVERSED)))
+        CleanedArticle after = ArticleCleaner.of(
+                        ParagraphClassifier.of(ModelLabels.of(STANDARD).withNames(REVERSED)))
                 .clean(ARTICLE);
 
         assertThat(after.text()).isEqualTo(before.text()).doesNotContain("Share");
@@ -72,11 +77,12 @@ class LabelNamesTest {
 
     @Test
     void settingsUseTheNames() {
-        ModelImpl model = STANDARD.withLabelNames(REVERSED)
+        ModelImpl model = ModelLabels.of(STANDARD)
+                .withNames(REVERSED)
                 .withLabelThresholds(List.of(0.3, 0.7))
                 .withPolicy(new DecisionPolicy("drop", 0.4, 0.6))
                 .withDropThreshold(0.9);
-        Model standard = model.withLabelNames(LabelNames.STANDARD);
+        Model standard = ModelLabels.of(model).withNames(LabelNames.STANDARD);
 
         assertThat(model.policy()).isEqualTo(new DecisionPolicy("drop", 0.4, 0.9));
         assertThat(model.labelThresholds()).containsExactly(0.3, 0.7);
@@ -87,14 +93,14 @@ class LabelNamesTest {
     @Test
     void aFileKeepsTheNamesInFormatTen() throws IOException {
         ModelImpl linear = ModelImpl.of(linear("on-topic", "spam"));
-        byte[] file = bytes(linear.withLabelNames(REVERSED).withGolden(List.of("a text")));
+        byte[] file = bytes(SelfChecks.record(ModelLabels.of(linear).withNames(REVERSED), List.of("a text")));
         Model read = ModelFile.read(new ByteArrayInputStream(file));
 
         assertThat(ByteBuffer.wrap(file).getInt(8)).isEqualTo(10);
         assertThat(ByteBuffer.wrap(bytes(linear)).getInt(8)).isEqualTo(1);
         assertThat(read.labels()).containsExactly("drop", "keep");
-        assertThat(ModelImpl.of(read).weight(0, 0))
-                .isEqualTo(linear.weight(0, 1))
+        assertThat(FeatureWeights.of(read).weight(0, 0))
+                .isEqualTo(FeatureWeights.of(linear).weight(0, 1))
                 .isPositive();
         assertThat(read.withDropLabels(List.of("keep")).dropLabels()).containsExactly("keep");
         assertThat(bytes(read)).isEqualTo(file);
@@ -103,13 +109,13 @@ class LabelNamesTest {
     @Test
     void onlyTheStandardLabelsHaveOtherNames() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ModelImpl.of(linear("ham", "spam")).withLabelNames(REVERSED))
+                .isThrownBy(() -> ModelLabels.of(linear("ham", "spam")).withNames(REVERSED))
                 .withMessageContaining("[ham, spam]");
     }
 
     private static Model linear(String... labels) {
-        return ModelImpl.linear(
-                Recipe.texts(), List.of(labels), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 2});
+        return ModelImpl.of(LinearEngine.of(
+                Recipe.texts(), List.of(labels), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 2}));
     }
 
     private static byte[] bytes(Model model) throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -73,7 +73,7 @@ class LanguageIdModelTest {
         Article article = ParagraphSplitter.split("a", HINDI + NOTICE);
         int notice = article.paragraphs().size() - 1;
         Model trees = StoredTrees.model().anySubject();
-        ParagraphClassifier without = ParagraphClassifier.of(ModelImpl.of(trees).without(FixedRule.ENGLISH_PARAGRAPH));
+        ParagraphClassifier without = ParagraphClassifier.of(NewsModel.of(trees).without(FixedRule.ENGLISH_PARAGRAPH));
         assertThat(ParagraphClassifier.of(trees).classify(article).get(notice).basis())
                 .isNotEqualTo(Basis.LANGUAGE_NEUTRAL);
         assertThat(without.classify(article).get(notice).basis()).isEqualTo(Basis.LANGUAGE_NEUTRAL);
@@ -83,10 +83,7 @@ class LanguageIdModelTest {
     void theTopicModelUsesTheIdentifierOfItsModel() {
         Article article = ParagraphSplitter.split("a", HINDI);
         assertThat(classifier.topic(article))
-                .contains(ModelImpl.of(classifier.model())
-                        .topicModel()
-                        .orElseThrow()
-                        .classify(article, ""));
+                .contains(NewsModel.topicOf(classifier.model()).orElseThrow().classify(article, ""));
     }
 
     @Test

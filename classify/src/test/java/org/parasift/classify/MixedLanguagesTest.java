@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.TreeParts;
+import org.parasift.classify.internal.model.TreeStages;
 
 /** Each test runs with the built-in model's learned identifier and with the rules of stored models. */
 class MixedLanguagesTest {
@@ -64,16 +68,18 @@ class MixedLanguagesTest {
 
     private static Model withRules(Model model) {
         Model paragraphs = TreeParts.model(
-                ModelImpl.of(model).recipe(),
+                ModelImpl.of(model).engine().recipe(),
                 model.labels(),
-                ModelImpl.of(model).link(),
-                ModelImpl.of(model).trees().orElseThrow(),
-                ModelImpl.of(model).knowledge());
-        return TreeParts.withOtherLanguages(
+                ModelImpl.of(model).engine().common().link(),
+                ModelDescription.trees(ModelImpl.of(model).engine())
+                        .map(TreeStages::first)
+                        .orElseThrow(),
+                ModelImpl.of(model).engine().common().knowledge());
+        return ModelLabels.of(TreeParts.withOtherLanguages(
                         TreeParts.withSecondStage(
                                 paragraphs, TreeParts.stages(model).second().orElseThrow()),
-                        model)
-                .with(ModelImpl.of(model).calibration())
+                        model))
+                .withCalibration(ModelImpl.of(model).metadata().calibration())
                 .withPolicy(model.policy());
     }
 

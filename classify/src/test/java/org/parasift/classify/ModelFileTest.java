@@ -24,8 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.IdfTable;
@@ -49,16 +51,16 @@ class ModelFileTest {
         for (int i = 0; i < keys.length; i++) {
             weights[2 * i + 1] = i % 7 == 0 ? 3 : 0.01 * (i % 3);
         }
-        ModelImpl many = ModelImpl.linear(
+        ModelImpl many = ModelImpl.of(LinearEngine.of(
                 Recipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.SOFTMAX,
                 new double[] {0, 0.5},
                 keys,
                 weights,
-                Knowledge.NONE.with(IdfTable.learned(keys, articles, 9_000)));
+                Knowledge.NONE.with(IdfTable.learned(keys, articles, 9_000))));
         for (int most : new int[] {1, 8, 500, 3_000}) {
-            byte[] bytes = ModelSections.bytes(many.compact(most));
+            byte[] bytes = ModelSections.bytes(FeatureWeights.of(many).compact(most));
             assertThat(ModelSections.bytes(ModelSections.parse(bytes)))
                     .as("of %s", most)
                     .isEqualTo(bytes);
@@ -83,8 +85,10 @@ class ModelFileTest {
         }
         assertThat(read.manifest()).isEqualTo(model.manifest());
         assertThat(read.policy()).isEqualTo(model.policy());
-        assertThat(read.calibration()).isEqualTo(ModelImpl.of(model).calibration());
-        assertThat(read.names()).isEqualTo(ModelImpl.of(model).names());
+        assertThat(read.metadata().calibration())
+                .isEqualTo(ModelImpl.of(model).metadata().calibration());
+        assertThat(read.metadata().names())
+                .isEqualTo(ModelImpl.of(model).metadata().names());
     }
 
     /** Smoothing by neighbours is observable only in articles. */
@@ -107,22 +111,23 @@ class ModelFileTest {
     @Test
     void aCompactModelKeepsTheHighestWeightedFeaturesInEightBits() {
         ModelImpl model = ModelImpl.of(Models.threeLabels());
-        ModelImpl compact = model.compact(5);
-        assertThat(compact.size()).isEqualTo(5);
+        ModelImpl compact = FeatureWeights.of(model).compact(5);
+        assertThat(FeatureWeights.of(compact).size()).isEqualTo(5);
         double largest = 0;
-        for (int row = 0; row < model.size(); row++) {
+        for (int row = 0; row < FeatureWeights.of(model).size(); row++) {
             for (int label = 0; label < 3; label++) {
-                largest = Math.max(largest, Math.abs(model.weight(row, label)));
+                largest = Math.max(largest, Math.abs(FeatureWeights.of(model).weight(row, label)));
             }
         }
         for (int row = 0; row < 5; row++) {
             int same = 0;
-            while (model.key(same) >>> 24 != compact.key(row) >>> 24) {
+            while (FeatureWeights.of(model).key(same) >>> 24
+                    != FeatureWeights.of(compact).key(row) >>> 24) {
                 same++;
             }
             for (int label = 0; label < 3; label++) {
-                assertThat(compact.weight(row, label))
-                        .isCloseTo(model.weight(same, label), within(largest / 127 / 2 + 1e-6));
+                assertThat(FeatureWeights.of(compact).weight(row, label))
+                        .isCloseTo(FeatureWeights.of(model).weight(same, label), within(largest / 127 / 2 + 1e-6));
             }
         }
     }

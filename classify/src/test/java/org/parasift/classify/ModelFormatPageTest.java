@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Recipe;
@@ -126,13 +127,13 @@ class ModelFormatPageTest {
         }
         double score = Double.parseDouble(rows.get(features + 1).get(3));
         assertThat(sum).isEqualTo(score);
-        Model model = ModelImpl.linear(
+        Model model = ModelImpl.of(LinearEngine.of(
                 recipe("words orders=1,2"),
                 List.of("on-topic", "spam"),
                 Link.SOFTMAX,
                 new double[] {0, Double.parseDouble(rows.get(0).get(1))},
                 known,
-                weights);
+                weights));
         assertThat(ParagraphClassifier.of(model).classifyText(text).probability("spam"))
                 .isCloseTo(Logistic.of(score), within(ROUNDED));
     }

@@ -11,8 +11,15 @@ import org.parasift.classify.internal.math.tree.Trees.Node.Leaf;
 import org.parasift.classify.internal.math.tree.Trees.Node.Split;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.LinearEngine;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.model.TextScores;
+import org.parasift.classify.internal.model.TreeParts;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
@@ -30,42 +37,44 @@ public final class Models {
 
     /** Returns one model of every kind, which together use every file section. */
     static Stream<Model> ofAllKinds() {
-        Model articles = ModelImpl.of(articles())
-                .with(new Calibration.Platt(1.25, -0.5))
-                .withPolicy(new DecisionPolicy("spam", 0.25, 0.75))
-                .withManifest(Map.of("seed", "1", "data", "äöü"))
-                .withNames(Map.of(ModelImpl.of(articles()).key(0), "word:read more"))
-                .withGolden(List.of("Troops leave Iraq", "", "read more\nread more"));
-        Model isotonic = ModelImpl.of(articles())
-                .with(new Calibration.Isotonic(List.of(0.1, 0.5, 0.9), List.of(0.0, 0.25, 1.0)))
-                .withGolden(List.of("read more"));
+        Model articles = SelfChecks.record(
+                FeatureWeights.of(ModelLabels.of(articles())
+                                .withCalibration(new Calibration.Platt(1.25, -0.5))
+                                .withPolicy(new DecisionPolicy("spam", 0.25, 0.75))
+                                .withManifest(Map.of("seed", "1", "data", "äöü")))
+                        .withNames(Map.of(FeatureWeights.of(articles()).key(0), "word:read more")),
+                List.of("Troops leave Iraq", "", "read more\nread more"));
+        Model isotonic = SelfChecks.record(
+                ModelLabels.of(articles())
+                        .withCalibration(new Calibration.Isotonic(List.of(0.1, 0.5, 0.9), List.of(0.0, 0.25, 1.0))),
+                List.of("read more"));
         Calibration perLabel = new Calibration.PerLabel(List.of(
                 new Calibration.Platt(1.5, 0.25),
                 Calibration.NONE,
                 new Calibration.Isotonic(List.of(0.25, 0.5), List.of(0.125, 1.0))));
-        ModelImpl three = ModelImpl.of(threeLabels()).with(perLabel).withGolden(List.of("troops"));
-        long key = ModelImpl.of(threeLabels()).key(0);
-        ModelImpl idf = ModelImpl.linear(
+        ModelImpl three = SelfChecks.record(ModelLabels.of(threeLabels()).withCalibration(perLabel), List.of("troops"));
+        long key = FeatureWeights.of(threeLabels()).key(0);
+        ModelImpl idf = ModelImpl.of(LinearEngine.of(
                 Recipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.ONE_VS_REST,
                 new double[] {0.5, -0.25},
                 new long[] {key},
                 new double[] {1, 2},
-                Knowledge.NONE.with(IdfTable.learned(new long[] {key}, new int[] {1}, 9)));
+                Knowledge.NONE.with(IdfTable.learned(new long[] {key}, new int[] {1}, 9))));
         return Stream.of(
                 articles,
                 isotonic,
                 three,
                 idf,
-                ModelImpl.of(knowing()).withGolden(List.of("read more")),
-                ModelImpl.of(trees()).withGolden(List.of("read more")),
+                SelfChecks.record(knowing(), List.of("read more")),
+                SelfChecks.record(trees(), List.of("read more")),
                 again(),
                 bothAgain(),
-                ModelImpl.of(either()).withGolden(List.of("read more")),
-                ModelImpl.of(smoothed()).withGolden(List.of("read more")),
-                three.compact(5),
-                idf.compact(9));
+                SelfChecks.record(either(), List.of("read more")),
+                SelfChecks.record(smoothed(), List.of("read more")),
+                FeatureWeights.of(three).compact(5),
+                FeatureWeights.of(idf).compact(9));
     }
 
     /** Two labels over articles: repeats and "read more" are spam. */
@@ -83,7 +92,8 @@ public final class Models {
             weights[2 * i + 1] = entry.getValue();
             i++;
         }
-        return ModelImpl.linear(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, new double[] {0, -1}, key, weights);
+        return ModelImpl.of(
+                LinearEngine.of(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, new double[] {0, -1}, key, weights));
     }
 
     /** Three labels over texts, random weights. */
@@ -94,13 +104,15 @@ public final class Models {
                 .mapToLong(Long::longValue)
                 .toArray();
         double[] weights = random.doubles(3L * key.length, -2, 2).toArray();
-        return ModelImpl.linear(
-                recipe, List.of("a", "b", "c"), Link.SOFTMAX, new double[] {0.1, 0.2, 0.3}, key, weights);
+        return ModelImpl.of(LinearEngine.of(
+                recipe, List.of("a", "b", "c"), Link.SOFTMAX, new double[] {0.1, 0.2, 0.3}, key, weights));
     }
 
     /** Two ensembles, either of which can mark a paragraph as spam. */
     public static Model either() {
-        Trees site = ModelImpl.of(trees()).trees().orElseThrow();
+        Trees site = ModelDescription.trees(ModelImpl.of(trees()).engine())
+                .map(TreeStages::first)
+                .orElseThrow();
         Trees both = Trees.builder(site.columns(), new double[] {-0.5, 0.25})
                 .all(0, site)
                 .all(
@@ -110,11 +122,11 @@ public final class Models {
                                 .build())
                 .build();
         return TreeParts.model(
-                ModelImpl.of(trees()).recipe(),
+                ModelImpl.of(trees()).engine().recipe(),
                 List.of("on-topic", "spam"),
                 Link.EITHER,
                 both,
-                ModelImpl.of(trees()).knowledge());
+                ModelImpl.of(trees()).engine().common().knowledge());
     }
 
     /** Like {@link #either}, with the second ensemble smoothed. */
@@ -124,7 +136,9 @@ public final class Models {
 
     /** Like {@link #either}, with a third ensemble that scores the topic from a text score. */
     static Model withTopicScore() {
-        Trees two = ModelImpl.of(either()).trees().orElseThrow();
+        Trees two = ModelDescription.trees(ModelImpl.of(either()).engine())
+                .map(TreeStages::first)
+                .orElseThrow();
         int score = two.columns().indexOf("text:other-topic");
         Trees.Builder three = Trees.builder(two.columns(), new double[] {-0.5, 0.25, -1});
         for (int output = 0; output < 2; output++) {
@@ -132,11 +146,11 @@ public final class Models {
         }
         three.tree(2, new Split(score, 0, true, new Leaf(-2, 3), new Leaf(6, 1)));
         return TreeParts.model(
-                ModelImpl.of(either()).recipe(),
+                ModelImpl.of(either()).engine().recipe(),
                 either().labels(),
                 Link.EITHER,
                 three.build(),
-                ModelImpl.of(either()).knowledge());
+                ModelImpl.of(either()).engine().common().knowledge());
     }
 
     /** Adds a second stage to {@link #withTopicScore}: a paragraph is spam if the previous one looks like spam. */
@@ -209,8 +223,8 @@ public final class Models {
                 .with(LineMemory.of(random.longs(3).toArray(), new int[] {1, 2, 3}, new int[] {1, 1, 2}));
         long[] key = {1, 2, -3};
         double[] weights = {1, -1, 2, -2, 0.5, -0.5};
-        return ModelImpl.linear(
-                recipe, List.of("a", "b"), Link.ONE_VS_REST, new double[] {1, -1}, key, weights, knowledge);
+        return ModelImpl.of(LinearEngine.of(
+                recipe, List.of("a", "b"), Link.ONE_VS_REST, new double[] {1, -1}, key, weights, knowledge));
     }
 
     private static Map<String, Long> keys(Recipe recipe, String... paragraphs) {

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -38,7 +39,7 @@ class MultilingualTopicTest {
             Те се договориха да се видят отново, но не казаха какво ще стане след това и как ще се отрази на плановете.
             """;
     private static final ModelImpl MODEL =
-            ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(topicModel());
+            NewsModel.of(ParagraphClassifier.builtIn().model()).withTopic(topicModel());
     private static final ParagraphClassifier CLASSIFIER = ParagraphClassifier.of(MODEL);
 
     private static TopicModel topicModel() {
@@ -116,7 +117,7 @@ class MultilingualTopicTest {
         VectorTable table = VectorTable.of(List.of("تحریم"), List.of(new float[] {1}));
         FoldedSubwords subwords = FoldedSubwords.of(table, new float[] {1}, new float[] {8});
         ParagraphClassifier classifier = ParagraphClassifier.of(
-                MODEL.withNewsTopic(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
+                NewsModel.of(MODEL).withTopic(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
 
         Topic usual = classifier.topic(article(persian)).orElseThrow();
         assertThat(usual.status()).isEqualTo(Topic.Status.ON_TOPIC);
@@ -144,8 +145,8 @@ class MultilingualTopicTest {
         byte[] bytes = ModelSections.bytes(MODEL);
         ModelImpl read = ModelImpl.of(ModelSections.parse(bytes));
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(12);
-        assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
-        assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
+        assertThat(NewsModel.topicOf(read).orElseThrow().name()).isEqualTo("trade");
+        assertThat(NewsModel.topicOf(read).orElseThrow().languages()).containsExactly("en", "ru");
         assertThat(scoring(ParagraphClassifier.of(read), "крикет", RUSSIAN).topic())
                 .contains(topic("крикет", RUSSIAN));
         assertThat(ModelSections.bytes(read)).isEqualTo(bytes);

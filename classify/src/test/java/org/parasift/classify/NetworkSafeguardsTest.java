@@ -7,9 +7,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.score.Output;
 import org.parasift.text.Article;
@@ -186,11 +186,11 @@ class NetworkSafeguardsTest {
     @Test
     void fineTuningEmptiesAShortItemOnlyIfItIsTheCause() {
         FineTuning stricter = FineTuning.of(1.5, 8, new long[0], new double[0], true);
-        assertThat(cleaner(ModelImpl.of(ALL_STORY).fineTuned(stricter).orElseThrow())
+        assertThat(cleaner(FeatureWeights.of(ALL_STORY).fineTuned(stricter).orElseThrow())
                         .clean(HEADLINE)
                         .text())
                 .isBlank();
-        assertThat(cleaner(ModelImpl.of(ALL_ERRORS).fineTuned(stricter).orElseThrow())
+        assertThat(cleaner(FeatureWeights.of(ALL_ERRORS).fineTuned(stricter).orElseThrow())
                         .clean(HEADLINE)
                         .text())
                 .contains(HEADLINE);

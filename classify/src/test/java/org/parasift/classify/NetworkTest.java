@@ -14,10 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.classify.internal.model.NetworkEngine;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.classify.internal.model.SelfChecks;
+import org.parasift.classify.internal.model.TreeParts;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
@@ -73,16 +79,13 @@ class NetworkTest {
         return ModelImpl.of(NetworkEngine.of(
                         new Network(vectors, embeddings, layers, offsets),
                         Recipe.articles(),
-                        ModelImpl.of(ParagraphClassifier.builtIn().model())
-                                .engine()
-                                .newsParts()))
+                        NewsModel.of(ParagraphClassifier.builtIn().model()).parts()))
                 .withPolicy(new DecisionPolicy("spam", 0.2, 0.8));
     }
 
     /** Returns the model as release 0.6.0 would have stored it. */
     static Model withoutSafeguards(Model model) {
-        NetworkEngine engine = (NetworkEngine) ModelImpl.of(model).engine();
-        return ModelImpl.of(model).with(engine.with(new NetworkSwitches(true, false, false)));
+        return TreeParts.withSwitches(model, new NetworkSwitches(true, false, false));
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */
@@ -119,7 +122,8 @@ class NetworkTest {
                 IntStream.range(0, 700)
                         .mapToObj(i -> "Observers counted " + i + " trucks at the border.")
                         .toList());
-        Model tuned = RANDOM.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], true))
+        Model tuned = FeatureWeights.of(RANDOM)
+                .fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], true))
                 .orElseThrow();
         for (Model model : List.of(RANDOM, tuned)) {
             List<Explanation> explanations = explain(model, article);
@@ -161,7 +165,7 @@ class NetworkTest {
 
     @Test
     void aStoredModelHasTheSameScoresAndBytes() {
-        byte[] bytes = ModelSections.bytes(RANDOM.withGolden(List.of("Read more", "")));
+        byte[] bytes = ModelSections.bytes(SelfChecks.record(RANDOM, List.of("Read more", "")));
         Model read = ModelSections.parse(bytes);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(7);
         assertThat(explain(read, ARTICLE)).isEqualTo(explain(RANDOM, ARTICLE));
@@ -237,8 +241,12 @@ class NetworkTest {
         Model model = withoutSafeguards(constant(5, Output.PROMO, Network.Offsets.NONE))
                 .anySubject();
         Model stored = ModelSections.parse(ModelSections.bytes(model.keepOtherLanguages()));
-        assertThat(ModelImpl.of(model).cleansOtherLanguages()).isTrue();
-        assertThat(ModelImpl.of(stored).cleansOtherLanguages()).isFalse();
+        assertThat(NewsModel.find(model).filter(NewsModel::cleansOtherLanguages).isPresent())
+                .isTrue();
+        assertThat(NewsModel.find(stored)
+                        .filter(NewsModel::cleansOtherLanguages)
+                        .isPresent())
+                .isFalse();
         assertThat(ParagraphClassifier.of(model).classify(GERMAN))
                 .map(Verdict::decision)
                 .containsOnly(Decision.DROP);
@@ -250,7 +258,8 @@ class NetworkTest {
     @Test
     void aNetworkUsesTheTreesForOtherLanguagesThatItsFileHas() {
         Model trees = StoredTrees.model();
-        assertThat(RANDOM.trees()).isEmpty();
+        assertThat(ModelDescription.trees(RANDOM.engine()).map(TreeStages::first))
+                .isEmpty();
         assertThat(explain(TreeParts.withOtherLanguages(RANDOM, trees), GERMAN))
                 .map(Explanation::score)
                 .isEqualTo(

@@ -16,8 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NetworkParts;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicWeights;
@@ -31,12 +33,14 @@ class OffTopicTest {
     private static final String NEUTRAL = "It was said that there would be more for them on that day.";
 
     private static final ModelImpl BEFORE = ModelImpl.of(HandSetPass.MODEL);
-    private static final SubwordVectors VECTORS = BEFORE.network().orElseThrow().vectors();
+    private static final SubwordVectors VECTORS =
+            NetworkModel.of(BEFORE).network().vectors();
     private static final ModelImpl MODEL = with(new OffTopicModel(weights("traffic", 60), weights("pizza", 600)));
 
     private static ModelImpl with(OffTopicModel part) {
-        return BEFORE.withNetworkParts(
-                parts -> parts.withUnrelated(BEFORE.unrelated().orElseThrow().withOffTopic(Optional.of(part))));
+        return NetworkModel.of(BEFORE)
+                .withParts(parts -> parts.withUnrelated(
+                        NetworkModel.of(BEFORE).unrelated().orElseThrow().withOffTopic(Optional.of(part))));
     }
 
     private static OffTopicWeights weights(String word, float weight) {
@@ -103,15 +107,16 @@ class OffTopicTest {
         assertThat(List.of(
                         MODEL.anySubject(),
                         MODEL.keepUnrelated(),
-                        MODEL.withSubjectThreshold(0),
-                        MODEL.withNewsTopic(MODEL.topicModel().orElseThrow())))
+                        NewsModel.withTopicThreshold(MODEL, 0),
+                        NewsModel.of(MODEL).withTopic(NewsModel.topicOf(MODEL).orElseThrow())))
                 .allSatisfy(model -> assertThat(alone(model, EVERYDAY).label()).isEqualTo("on-topic"));
-        assertThat(alone(MODEL.withSubjectThreshold(1e-6), EVERYDAY).label()).isEqualTo("spam");
+        assertThat(alone(NewsModel.withTopicThreshold(MODEL, 1e-6), EVERYDAY).label())
+                .isEqualTo("spam");
     }
 
     @Test
     void aTableOfSingleTextsReplacesTheScore() {
-        NetworkParts parts = MODEL.engine().networkParts();
+        NetworkParts parts = NetworkModel.of(MODEL).parts();
         assertThat(parts.hasOffTopic()).isTrue();
         assertThat(parts.plus(SingleTextModel.untrained(VECTORS.size(), 600)).hasOffTopic())
                 .isFalse();

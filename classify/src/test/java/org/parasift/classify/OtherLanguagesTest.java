@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -106,7 +107,7 @@ class OtherLanguagesTest {
 
     @Test
     void aModelFileKeepsTheStageAndTheOmittedRules() {
-        ModelImpl changed = ModelImpl.of(model).without(FixedRule.FOREIGN_PARAGRAPH);
+        ModelImpl changed = NewsModel.of(model).without(FixedRule.FOREIGN_PARAGRAPH);
         Model read = ModelSections.parse(ModelSections.bytes(changed));
         assertThat(ModelImpl.of(read).engine().common().omitted())
                 .isEqualTo(changed.engine().common().omitted())

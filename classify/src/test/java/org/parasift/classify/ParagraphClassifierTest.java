@@ -11,9 +11,11 @@ import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.TreeStages;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.internal.family.FeatureFamily;
@@ -95,18 +97,13 @@ class ParagraphClassifierTest {
     void anyTopicKeepsSmoothing() {
         RunSmoothing second = new RunSmoothing(1, 1.5);
         Model model = TreeParts.smoothed(Models.withTopicScore(), second);
-        assertThat(ModelImpl.of(model).anySubject().engine().trees().flatMap(TreeStages::smoothing))
+        assertThat(TreeParts.stages(model.anySubject()).smoothing()).contains(second);
+        assertThat(TreeParts.stages(ModelSections.parse(ModelSections.bytes(model)))
+                        .smoothing())
                 .contains(second);
-        assertThat(ModelImpl.of(ModelSections.parse(ModelSections.bytes(model)))
-                        .engine()
-                        .trees()
-                        .flatMap(TreeStages::smoothing))
-                .contains(second);
-        assertThat(ModelImpl.of(TreeParts.smoothed(Models.withTopicScore(), new RunSmoothing(2, 1.5)))
-                        .anySubject()
-                        .engine()
-                        .trees()
-                        .flatMap(TreeStages::smoothing))
+        assertThat(TreeParts.stages(TreeParts.smoothed(Models.withTopicScore(), new RunSmoothing(2, 1.5))
+                                .anySubject())
+                        .smoothing())
                 .isEmpty();
     }
 
@@ -169,15 +166,15 @@ class ParagraphClassifierTest {
     @Test
     void aLinearModelNeverDropsTextWithoutKnownWords() {
         Recipe texts = Recipe.texts();
-        long known =
-                ModelImpl.of(Models.with(texts, Map.of("word:troops", 1.0))).key(0);
-        Model biased = ModelImpl.linear(
+        long known = FeatureWeights.of(Models.with(texts, Map.of("word:troops", 1.0)))
+                .key(0);
+        Model biased = ModelImpl.of(LinearEngine.of(
                 texts,
                 List.of("on-topic", "spam"),
                 Link.SOFTMAX,
                 new double[] {0, 2},
                 new long[] {known},
-                new double[] {0, 0.5});
+                new double[] {0, 0.5}));
         ParagraphClassifier classifier = ParagraphClassifier.of(biased);
         Verdict unknown = classifier.classifyText("Arkadz Valoshkin");
         assertThat(unknown.decision()).isEqualTo(Decision.REVIEW);

@@ -18,8 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.text.ParagraphSplitter;
@@ -30,8 +30,7 @@ class PassSettingsTest {
     private static final String QUESTION = "Can the ceasefire hold once the observers have gone home?";
 
     private static Model with(PassSetting setting, double value) {
-        return ModelImpl.of(MODEL)
-                .withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(setting, value)));
+        return NetworkModel.of(MODEL).withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(setting, value)));
     }
 
     private static Explanation answer(Model model) {

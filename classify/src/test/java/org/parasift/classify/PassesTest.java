@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.legacy.LanguageNeutralScorer;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
@@ -118,7 +119,8 @@ class PassesTest {
     void theTermsOfAnOffTopicScoreAddUpExactly() {
         Article article = ParagraphSplitter.split("a", OFF_TOPIC);
         for (int percent = 30; percent < 70; percent++) {
-            Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withSubjectThreshold(percent / 100.0);
+            Model model =
+                    NewsModel.withTopicThreshold(ParagraphClassifier.builtIn().model(), percent / 100.0);
             Explanation why = ParagraphClassifier.of(model).explain(article, 0);
             assertThat(why.reasons()).extracting(Reason::feature).containsExactly("bias", "topic");
             assertThat(why.reasons().get(0).contribution()

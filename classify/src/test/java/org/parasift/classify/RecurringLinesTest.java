@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
@@ -21,7 +22,7 @@ class RecurringLinesTest {
     /** Creates a classifier whose memory stores the last line under site-specific keys. */
     private static ParagraphClassifier remembering(long[] sites, int... articles) {
         AnalyzedPage page = new AnalyzedPage();
-        page.open(ARTICLE, Tokenizer.with(NEWS.recipe().tailorings()));
+        page.open(ARTICLE, Tokenizer.with(NEWS.engine().recipe().tailorings()));
         long line = LineMemory.lineKey(page, 1);
         long[] keys = new long[articles.length];
         int[] ones = new int[articles.length];
@@ -29,8 +30,8 @@ class RecurringLinesTest {
             keys[i] = i < sites.length ? LineMemory.lineKey(line, sites[i]) : line;
             ones[i] = 1;
         }
-        return ParagraphClassifier.of(
-                TreeParts.withKnowledge(NEWS, NEWS.knowledge().with(LineMemory.of(keys, articles, ones))));
+        return ParagraphClassifier.of(TreeParts.withKnowledge(
+                NEWS, NEWS.engine().common().knowledge().with(LineMemory.of(keys, articles, ones))));
     }
 
     private static List<Double> remembered(ParagraphClassifier classifier, String site) {

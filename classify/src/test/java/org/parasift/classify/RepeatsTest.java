@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 
 class RepeatsTest {
@@ -48,7 +48,7 @@ class RepeatsTest {
 
     @Test
     void theRuleCanBeSwitchedOff() {
-        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).without(FixedRule.REPEATED_PARAGRAPH);
+        Model model = NewsModel.of(ParagraphClassifier.builtIn().model()).without(FixedRule.REPEATED_PARAGRAPH);
         ArticleCleaner without =
                 ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
         assertThat(List.of(ENGLISH, SPANISH, JAPANESE))
@@ -118,7 +118,7 @@ class RepeatsTest {
                 "| Crossing | State |\n|---|---|\n| Huaquillas | open |\n| Huaquillas | open |\n"
             })
     void leavesCellsAndRepliesToTheNetwork(String passage) {
-        Model withoutRule = ModelImpl.of(ParagraphClassifier.builtIn().model()).without(FixedRule.REPEATED_PARAGRAPH);
+        Model withoutRule = NewsModel.of(ParagraphClassifier.builtIn().model()).without(FixedRule.REPEATED_PARAGRAPH);
         String text = STORY + passage + ENGLISH;
 
         assertThat(cleaner.clean(text).text())

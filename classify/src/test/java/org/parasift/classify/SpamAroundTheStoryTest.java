@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 
 /** Tests the built-in model on spam that hides a topic, follows a story, or has no article. */
@@ -17,7 +17,7 @@ class SpamAroundTheStoryTest {
     private static final Model MODEL = ParagraphClassifier.builtIn().model();
     private static final ArticleCleaner CLEANER = ArticleCleaner.builtIn();
     private static final ArticleCleaner WITHOUT_SETTINGS = ArticleCleaner.of(ParagraphClassifier.of(
-            ModelImpl.of(MODEL).withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT))));
+            NetworkModel.of(MODEL).withParts(parts -> parts.withSettings(PassSettings.DEFAULT))));
 
     private static final String TARIFFS = """
         Cheese makers brace for new duties

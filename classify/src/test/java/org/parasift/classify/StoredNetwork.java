@@ -1,6 +1,6 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 
 /** The built-in model of release 0.7.0, for tests of rules that need realistic scores, which retraining must not change. */
 final class StoredNetwork {

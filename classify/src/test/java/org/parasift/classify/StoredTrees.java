@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 
 /** The built-in model of release 0.5.0, for tests of what only trees do. It is read from the git history. */
 public final class StoredTrees {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -89,7 +89,7 @@ class TypographyTest {
     /** Otherwise, retraining would give that pass other weights. */
     @Test
     void theModelThatTrainsThePassForUnrelatedParagraphsReadsTheTextAsItIs() {
-        Model network = ModelImpl.of(classifier.model()).withNetworkParts(parts -> parts.withUnrelated(null));
+        Model network = NetworkModel.of(classifier.model()).withParts(parts -> parts.withUnrelated(null));
         ParagraphClassifier teacher = ParagraphClassifier.of(network);
         Article article = ParagraphSplitter.split("a", String.join(" ", OPENING, TEASER, ENDING));
 

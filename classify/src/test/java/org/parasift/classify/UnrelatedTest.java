@@ -29,8 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
@@ -148,9 +149,8 @@ class UnrelatedTest {
         assertThat(alone(MODEL, STORY)).isEqualTo(Decision.KEEP);
         assertThat(List.of(
                         MODEL.anySubject(),
-                        ModelImpl.of(MODEL).withSubjectThreshold(0),
-                        ModelImpl.of(MODEL)
-                                .withNewsTopic(ModelImpl.of(MODEL).topicModel().orElseThrow())))
+                        NewsModel.withTopicThreshold(MODEL, 0),
+                        NewsModel.of(MODEL).withTopic(NewsModel.topicOf(MODEL).orElseThrow())))
                 .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
                 .allSatisfy(model -> assertThat(alone(model, NOTICE)).isEqualTo(Decision.DROP));
     }
@@ -214,8 +214,7 @@ class UnrelatedTest {
 
     @Test
     void fineTuningIsStoredAndSurvivesOtherChanges() {
-        Model tuned =
-                ModelImpl.of(tuned(tuned(MODEL, "traffic", 60), "traffic", 40)).withSubjectThreshold(0);
+        Model tuned = NewsModel.withTopicThreshold(tuned(tuned(MODEL, "traffic", 60), "traffic", 40), 0);
         assertThat(explain(ModelSections.parse(ModelSections.bytes(tuned)), article(TRAFFIC))
                         .score())
                 .isEqualTo(
@@ -224,12 +223,12 @@ class UnrelatedTest {
 
     @Test
     void fineTuningForAnotherVocabularyOrOutOfRangeIsRefused() {
-        int size = ModelImpl.of(MODEL).network().orElseThrow().vectors().size();
+        int size = NetworkModel.of(MODEL).network().vectors().size();
         assertThat(List.of(
                         new UnrelatedTuning(new TreeMap<>(Map.of(-1, 1f)), new float[size]),
                         new UnrelatedTuning(new TreeMap<>(), new float[size + 1])))
                 .allSatisfy(tuning -> assertThatThrownBy(
-                                () -> ModelImpl.of(MODEL).withNetworkParts(parts -> parts.plus(tuning)))
+                                () -> NetworkModel.of(MODEL).withParts(parts -> parts.plus(tuning)))
                         .hasMessageContaining("same vocabulary"));
         assertThatThrownBy(() -> tuned(MODEL, "traffic", Float.NaN)).hasMessageContaining("weight NaN");
     }
@@ -248,9 +247,9 @@ class UnrelatedTest {
     @Test
     void weightsForAnotherVocabularyOrOutOfRangeAreRefused() {
         Model small = NetworkTest.constant(0, Output.PROMO, Network.Offsets.NONE);
-        assertThatThrownBy(() -> ModelImpl.of(small)
-                        .withNetworkParts(parts -> parts.withUnrelated(
-                                ModelImpl.of(MODEL).unrelated().orElseThrow())))
+        assertThatThrownBy(() -> NetworkModel.of(small)
+                        .withParts(parts -> parts.withUnrelated(
+                                NetworkModel.of(MODEL).unrelated().orElseThrow())))
                 .hasMessageContaining("same vocabulary");
         assertThatThrownBy(() -> regression(Evidence.FIRST).plus(Double.NaN)).hasMessageContaining("weight NaN");
     }

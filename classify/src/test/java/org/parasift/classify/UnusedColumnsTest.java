@@ -11,6 +11,7 @@ import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.tree.Trees.Node;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
@@ -58,7 +59,7 @@ class UnusedColumnsTest {
 
     private static List<float[]> rows(Model model, Optional<Trees> second) {
         TreeScorer first = TreeParts.scorer(model);
-        Extractor extractor = ModelImpl.of(model).pipeline().extractor();
+        Extractor extractor = ModelImpl.of(model).engine().extractor();
         AnalyzedPage page = new AnalyzedPage();
         ContextScorer scorer =
                 new TreeScorer(first.trees(), first.smoothing(), second.map(Trees::ensemble)).worker(extractor, page);

@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
@@ -63,9 +65,9 @@ class WordingTest {
                 regression(Evidence.PITCH),
                 Optional.of(regression(Evidence.SOFT_NEWS)),
                 TaughtSpam.NONE);
-        return ModelImpl.of(model)
-                .withNetworkParts(parts -> parts.withUnrelated(
-                        ModelImpl.of(model).unrelated().orElseThrow().withWording(wording)));
+        return NetworkModel.of(model)
+                .withParts(parts -> parts.withUnrelated(
+                        NetworkModel.of(model).unrelated().orElseThrow().withWording(wording)));
     }
 
     /** The features of two words are the start with the first, the first, their pair, and so on. */
@@ -82,7 +84,7 @@ class WordingTest {
     }
 
     private static Model taught(Model model, List<String> spam, List<String> story) {
-        return ModelImpl.of(model).withTaughtSpam(spam, story);
+        return NetworkModel.of(model).withTaughtSpam(spam, story);
     }
 
     private static void assertSumsToScore(Explanation why) {
@@ -143,8 +145,8 @@ class WordingTest {
                 "Please send money or a cookie Traders in both towns have demanded compensation."
             })
     void aSentenceWithAnAttachedPromptStays(String line) {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
         assertThat(reasons(cleaner(MODEL), article(line))).containsExactly(PITCH_REASON);
         assertThat(reasons(cleaner(guarded), article(line))).isEmpty();
         assertThat(reasons(cleaner(guarded), article(PITCH))).containsExactly(PITCH_REASON);
@@ -152,8 +154,8 @@ class WordingTest {
 
     @Test
     void aQuestionOnTheNewsDoesNotProtectAPitch() {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
         assertThat(reasons(cleaner(guarded), article("Will the talks resume? Please send money.")))
                 .containsExactly(PITCH_REASON);
     }
@@ -169,8 +171,8 @@ class WordingTest {
 
     @Test
     void aWrappedLineInCapitalsStays() {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20)));
         String text = article(
                 "THE MINISTER TOLD REPORTERS IN CAIRO THAT THE GOVERNMENT WOULD NEVER",
                 "SEND MONEY TO THE REBELS IN THE NORTH.");
@@ -186,8 +188,10 @@ class WordingTest {
 
     @Test
     void anArticleOnAnotherTopicIsProtected() {
-        Model model = MODEL.withNetworkParts(parts -> parts.withSettings(
-                PassSettings.DEFAULT.with(PassSetting.SOFT_NEWS_TOPIC, 0.9).with(PassSetting.PITCH_OTHER_TOPIC, 20)));
+        Model model = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT
+                        .with(PassSetting.SOFT_NEWS_TOPIC, 0.9)
+                        .with(PassSetting.PITCH_OTHER_TOPIC, 20)));
         String pitch = "The library needs a new roof this winter, so send money to our wallet.";
         String local = String.join("\n", "Road works begin in the town centre", TRAFFIC, pitch, SPORT);
 
@@ -208,8 +212,8 @@ class WordingTest {
                 "The US embassy in Cairo has closed for a week. | " + PITCH + " | false"
             })
     void aCallToActInASpeechOrInAdviceStays(String before, String call, boolean stays) {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20)));
         assertThat(reasons(cleaner(MODEL), article(before, call))).hasSize(1);
         assertThat(reasons(cleaner(guarded), article(before, call))).hasSize(stays ? 0 : 1);
         assertThat(reasons(cleaner(guarded), article(before, TRAFFIC, STORY.replace("Monday", "Friday"), call)))
@@ -218,8 +222,8 @@ class WordingTest {
 
     @Test
     void onePitchDoesNotProtectTheNext() {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20)));
         String text = article(PITCH, PITCH.replace("Egypt", "Jordan"), TRAFFIC);
         assertThat(reasons(cleaner(guarded), text)).containsExactly(PITCH_REASON, PITCH_REASON);
     }
@@ -293,8 +297,8 @@ class WordingTest {
                 "Read more: Send money for the ceasefire, Egypt begs Israel | false"
             })
     void aSingleAppealStaysIfItIsReported(String text, boolean stays) {
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 40)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 40)));
         assertThat(alone(MODEL, text)).isEqualTo(Decision.DROP);
         assertThat(alone(guarded, text) != Decision.DROP).isEqualTo(stays);
     }
@@ -302,8 +306,8 @@ class WordingTest {
     @Test
     void aReportedAppealKeepsAProbabilityOfItsOwn() {
         String text = "Send money for the ceasefire, Egypt begs Israel";
-        Model guarded = MODEL.withNetworkParts(
-                parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 3)));
+        Model guarded = NetworkModel.of(MODEL)
+                .withParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 3)));
         assertThat(logOdds(guarded, text)).isCloseTo(logOdds(MODEL, text) - 3, within(1e-3));
     }
 
@@ -315,7 +319,7 @@ class WordingTest {
     @Test
     void withoutTheTopicFilterASinglePitchGoesAndSoftNewsStays() {
         assertThat(alone(MODEL, SPORT)).isEqualTo(Decision.DROP);
-        assertThat(List.of(MODEL.anySubject(), MODEL.withSubjectThreshold(0)))
+        assertThat(List.of(MODEL.anySubject(), NewsModel.withTopicThreshold(MODEL, 0)))
                 .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
                 .allSatisfy(model -> assertThat(alone(model, PITCH)).isEqualTo(Decision.DROP));
     }

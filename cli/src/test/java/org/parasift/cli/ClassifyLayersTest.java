@@ -1,5 +1,8 @@
 package org.parasift.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -11,12 +14,15 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.DuplicateFinder;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TemplateLearner;
+import org.parasift.classify.internal.model.Engine;
+import org.parasift.classify.internal.model.NewsEngine;
 
 /** Holds the layers of {@code classify}, which {@code docs/internals/architecture.md} describes. */
 @AnalyzeClasses(packages = "org.parasift.classify", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -25,13 +31,12 @@ import org.parasift.classify.TemplateLearner;
 class ClassifyLayersTest {
     private static final String INTERNAL = "org.parasift.classify.internal.";
 
-    /** From the top down. Old trees implement a kind of model, and the file reader selects them. */
+    /** From the top down. */
     private static final List<String> LAYERS = List.of(
             "cleaning..",
             "classifier..",
-            "model.file..",
-            "legacy..",
             "model",
+            "legacy..",
             "pipeline",
             "parts..",
             "pipeline.unit",
@@ -52,6 +57,17 @@ class ClassifyLayersTest {
 
     @ArchTest
     static final ArchRule layersDependDownwardsOnly = downwardsOnly(LAYERS);
+
+    /** They name their subclasses only in the {@code permits} clause, which is no dependency here. */
+    @ArchTest
+    static final ArchRule abstractEnginesDoNotUseTheirSubclasses =
+            CompositeArchRule.of(Stream.of(Engine.class, NewsEngine.class)
+                    .map(engine -> noClasses()
+                            .that()
+                            .belongToAnyOf(engine)
+                            .should()
+                            .dependOnClassesThat(assignableTo(engine).and(not(equivalentTo(engine)))))
+                    .toList());
 
     /** The layers share the value types of the API, such as {@code Verdict}, but never call back into its entry points. */
     @ArchTest

@@ -30,7 +30,7 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Topic;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.io.document.Document;
@@ -130,7 +130,7 @@ class WebPagesTest {
     void topicFilterAppliesOnlyToEnglishPages() {
         long[] keys = {1};
         TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.5);
-        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(rejectsAll);
+        Model model = NewsModel.of(ParagraphClassifier.builtIn().model()).withTopic(rejectsAll);
         ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(Markup.BUILT_IN));
 
         CleanedArticle english = cleaner.clean(ArticleIO.fromHtml(full()));

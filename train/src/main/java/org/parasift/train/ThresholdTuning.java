@@ -6,7 +6,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -87,7 +87,7 @@ public final class ThresholdTuning {
      * @throws InputException if there is no article to score, or one has another label
      */
     public static ThresholdTuning ofTopic(Model model, Corpus articles) {
-        if (!model.judgesSubject() || ModelImpl.of(model).topicModel().isEmpty()) {
+        if (!model.judgesSubject() || NewsModel.topicOf(model).isEmpty()) {
             throw new IllegalArgumentException("the model has no topic filter with a threshold");
         }
         ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model));

@@ -30,7 +30,7 @@ class FittedIdfTest {
                 .run()
                 .classifier()
                 .model();
-        var stored = ModelImpl.of(model).knowledge().idf().orElseThrow();
+        var stored = ModelImpl.of(model).engine().common().knowledge().idf().orElseThrow();
 
         FeatureExtractor features = FeatureRecipe.texts().fit(texts);
         Idf fitted = features.idf().orElseThrow();

@@ -4,6 +4,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkEngine;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.score.Output;
@@ -23,7 +25,7 @@ public final class HandSetNetwork {
     /** Returns a model without a topic filter, whose log-odds of spam are 3 for very short lines and -3 for all others. */
     public static Model droppingShortLines(Recipe recipe) {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Network real = ModelImpl.of(builtIn).network().orElseThrow();
+        Network real = NetworkModel.of(builtIn).network();
         Layers layers = Layers.of(real.layers().input().inputs(), 2, 0);
         int length = EncodedUnit.BAGS * real.embeddings().columns() + Input.SHAPE_LENGTH.ordinal();
         // The difference of two ramps is a step: 1 for short lines, and 0 for others.
@@ -34,8 +36,8 @@ public final class HandSetNetwork {
         }
         layers.output().bias()[Output.SPAM.ordinal()] = -3;
         Network network = new Network(real.vectors(), real.embeddings(), layers, Network.Offsets.NONE);
-        return ModelImpl.of(NetworkEngine.of(
-                        network, recipe, ModelImpl.of(builtIn).engine().newsParts()))
+        return ModelImpl.of(
+                        NetworkEngine.of(network, recipe, NewsModel.of(builtIn).parts()))
                 .anySubject();
     }
 }

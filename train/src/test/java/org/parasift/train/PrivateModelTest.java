@@ -26,8 +26,9 @@ import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelSections;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.template.TemplateKeys;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.features.FeatureRecipe;
@@ -157,7 +158,7 @@ class PrivateModelTest {
         }
 
         TopicModel topic = TopicTraining.fit("talks", articles, "en", VectorTable.builtIn(), 1);
-        ModelImpl model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(topic);
+        ModelImpl model = NewsModel.of(ParagraphClassifier.builtIn().model()).withTopic(topic);
         Files.write(folder.resolve("topic.psm"), ModelSections.bytes(model));
 
         assertThat(content()).contains(stemOf("voucher")).doesNotContain(stemOf("Ottoline"), stemOf("Vantrask"));
@@ -273,7 +274,8 @@ class PrivateModelTest {
         if (!Files.exists(file) || ModelContainer.isMultiLabel(Files.readAllBytes(file))) {
             return found;
         }
-        Optional<IdfTable> idf = ModelImpl.of(ModelFile.read(file)).knowledge().idf();
+        Optional<IdfTable> idf =
+                ModelImpl.of(ModelFile.read(file)).engine().common().knowledge().idf();
         idf.ifPresent(table -> {
             Recipe.texts().compile().names(PLANTED).byKey().forEach((key, name) -> {
                 if (table.table().row(key) >= 0) {

@@ -20,7 +20,9 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Corpus;
@@ -119,8 +121,11 @@ class TopicCorrectionTest {
         assertThat(bytes(model)).isEqualTo(bytes(trained));
         assertThat(ModelImpl.of(model).engine().formatVersion()).isEqualTo(12);
         ModelImpl own = ModelImpl.of(model);
-        for (Model variant :
-                List.of(own, own.withSubjectThreshold(0.9), own.withSubjectThreshold(0.001), own.compact(10))) {
+        for (Model variant : List.of(
+                own,
+                NewsModel.withTopicThreshold(own, 0.9),
+                NewsModel.withTopicThreshold(own, 0.001),
+                FeatureWeights.of(own).compact(10))) {
             for (String title : List.of("", "War and sanctions", "Cup final")) {
                 assertThat(cleaned(variant, FOOTBALL, title)).isEqualTo(FOOTBALL);
                 assertThat(cleaned(variant, SANCTIONS + "\nSign up for our newsletter", title))
@@ -157,8 +162,8 @@ class TopicCorrectionTest {
     @Test
     void anotherTopicModelDiscardsTheCorrection() {
         Model model = corrected(BUILT_IN, List.of(), List.of(SANCTIONS));
-        Model replaced = ModelImpl.of(model)
-                .withNewsTopic(ModelImpl.of(BUILT_IN).topicModel().orElseThrow());
+        Model replaced =
+                NewsModel.of(model).withTopic(NewsModel.topicOf(BUILT_IN).orElseThrow());
         assertThat(cleaned(replaced, SANCTIONS)).isEqualTo(SANCTIONS);
     }
 

@@ -15,7 +15,7 @@ import org.parasift.bench.process.ProcessRun;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 
@@ -68,7 +68,7 @@ public sealed interface TunedCompetitor {
                     Files.size(file)));
             for (int features : compact) {
                 Path smallFile = folder.resolve("compact.psm");
-                Model small = ModelImpl.of(model).compact(features);
+                Model small = FeatureWeights.of(model).compact(features);
                 ModelFile.write(small, smallFile);
                 String who = name() + " --compact " + features;
                 results.add(new Result(

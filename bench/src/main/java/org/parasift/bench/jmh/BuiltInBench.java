@@ -28,7 +28,7 @@ public class BuiltInBench {
     private final ParagraphClassifier classifier = ParagraphClassifier.builtIn();
     private final Session session = new Session(classifier.model());
     private final Extractor extractor =
-            ModelImpl.of(classifier.model()).pipeline().extractor();
+            ModelImpl.of(classifier.model()).engine().extractor();
     private final long tokens = articles.stream()
             .mapToLong(article -> extractor.tokenizer().tokenize(article.text()).size())
             .sum();

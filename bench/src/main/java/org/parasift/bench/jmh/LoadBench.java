@@ -10,7 +10,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.FeatureWeights;
 
 /** How fast do Parasift and Tribuo load the same weights from a temporary file? */
 @State(Scope.Thread)
@@ -40,7 +40,7 @@ public class LoadBench {
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) throws IOException {
         work.items++;
-        return ModelImpl.of(ModelFile.read(ours)).size();
+        return FeatureWeights.of(ModelFile.read(ours)).size();
     }
 
     /** Loads Tribuo's model and returns its feature count. */

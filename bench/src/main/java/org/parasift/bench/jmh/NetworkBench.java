@@ -10,7 +10,7 @@ import org.parasift.bench.text.LabelledText;
 import org.parasift.bench.text.NewsText;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.classifier.Session;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Window;
@@ -40,7 +40,7 @@ public class NetworkBench {
     private final long lines =
             articles.stream().mapToLong(article -> article.paragraphs().size()).sum();
     private final Network network =
-            ModelImpl.of(ParagraphClassifier.builtIn().model()).network().orElseThrow();
+            NetworkModel.of(ParagraphClassifier.builtIn().model()).network();
     final ParagraphClassifier linear = ParagraphClassifier.of(
             SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
     private final Session linearSession = new Session(linear.model());

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
@@ -51,7 +52,8 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
         }
         double[] bias =
                 Arrays.stream(id).mapToDouble(row -> fitted.get(row, features)).toArray();
-        return new SameWeights(tribuo, trained, ModelImpl.linear(recipe, labels, Link.SOFTMAX, bias, key, weights));
+        return new SameWeights(
+                tribuo, trained, ModelImpl.of(LinearEngine.of(recipe, labels, Link.SOFTMAX, bias, key, weights)));
     }
 
     /** Maps Tribuo's feature names to Parasift's keys, such as {@code 2-N=the/cat} to {@code word:the cat}. */

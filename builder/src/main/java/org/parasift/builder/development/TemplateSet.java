@@ -16,7 +16,7 @@ import org.parasift.builder.measures.LabelledSite;
 import org.parasift.builder.measures.LabelledSite.Label;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.builder.measures.SiteRemovals;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.train.internal.wording.ReadLog;
 
 /**
@@ -36,7 +36,7 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
         Optional<UnseenRows> unseen = source.unseen(folder, models);
         if (unseen.isEmpty()
                 || !models.namesOf(model ->
-                                !ModelImpl.of(model.classifier().model()).supportsTemplates())
+                                !ModelLabels.of(model.classifier().model()).supportsTemplates())
                         .isEmpty()) {
             return List.of();
         }

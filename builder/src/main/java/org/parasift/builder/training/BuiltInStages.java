@@ -24,8 +24,9 @@ import org.parasift.builder.unrelated.OffTopicData;
 import org.parasift.builder.unrelated.OffTopicTraining;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.NewsParts;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.model.TopicFilter;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.train.internal.fit.Fitter;
@@ -63,7 +64,7 @@ final class BuiltInStages {
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());
         manifest.putAll(settings.without("markup").manifest());
-        return ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN);
+        return SelfChecks.record(model.withManifest(manifest), Fitter.GOLDEN);
     }
 
     /** Returns a function from a site to the model of the fold that holds it out, without the pass for unrelated paragraphs. */
@@ -83,7 +84,7 @@ final class BuiltInStages {
     }
 
     private static Model withTopic(Model model, StageParts topic) {
-        return ModelImpl.of(model).withNewsTopic(topic.parts().topicModel().orElseThrow());
+        return NewsModel.of(model).withTopic(topic.parts().topicModel().orElseThrow());
     }
 
     private Model withOffTopic(Model model) throws IOException {
@@ -130,7 +131,7 @@ final class BuiltInStages {
     private Segmenter segmenter(StageParts identifier) throws IOException {
         Model builtIn = ParagraphClassifier.builtIn().model();
         if (!settings.flag("segments.retrain")) {
-            return ModelImpl.of(builtIn).segmentModel().orElseThrow();
+            return NewsModel.of(builtIn).parts().segmenter().orElseThrow();
         }
         Map<String, String> key = new TreeMap<>(files.hashes());
         key.put("language identifier", StageCodecs.hash(identifier.parts()));

@@ -15,7 +15,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
 import org.parasift.classify.internal.parts.unrelated.Evidence;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
@@ -56,8 +56,7 @@ final class InsertedStoryTraining {
 
     /** Creates the training for a classifier that has no pass for unrelated paragraphs yet. */
     InsertedStoryTraining(ParagraphClassifier classifier, ContentWeights weights, Settings settings) {
-        SubwordVectors vectors =
-                ModelImpl.of(classifier.model()).network().orElseThrow().vectors();
+        SubwordVectors vectors = NetworkModel.of(classifier.model()).network().vectors();
         this.cleaner = ArticleCleaner.of(classifier).anyTopic();
         this.inputs = new StoryInputs(weights, vectors, new ParagraphWords(vectors));
         this.settings = settings;

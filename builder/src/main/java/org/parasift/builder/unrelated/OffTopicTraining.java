@@ -13,6 +13,7 @@ import org.parasift.builder.unrelated.OffTopicData.Paragraph;
 import org.parasift.builder.unrelated.SubwordFeatures.Encoded;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicWeights;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
@@ -56,11 +57,14 @@ public final class OffTopicTraining {
     public static Model addTo(Model base, OffTopicData data, Settings settings) {
         ModelImpl model = ModelImpl.of(base);
         OffTopicModel fitted =
-                new OffTopicTraining(model.network().orElseThrow().vectors(), settings).fit(data);
-        UnrelatedModel unrelated = model.unrelated().orElseThrow().withOffTopic(Optional.of(fitted));
+                new OffTopicTraining(NetworkModel.of(model).network().vectors(), settings).fit(data);
+        UnrelatedModel unrelated =
+                NetworkModel.of(model).unrelated().orElseThrow().withOffTopic(Optional.of(fitted));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("off-topic.sha256." + file, hash));
-        return model.withNetworkParts(parts -> parts.withUnrelated(unrelated)).withManifest(manifest);
+        return NetworkModel.of(model)
+                .withParts(parts -> parts.withUnrelated(unrelated))
+                .withManifest(manifest);
     }
 
     private OffTopicModel fit(OffTopicData data) {

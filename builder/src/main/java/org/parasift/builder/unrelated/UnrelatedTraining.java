@@ -17,7 +17,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
@@ -63,7 +63,7 @@ public final class UnrelatedTraining {
 
     private UnrelatedTraining(Model model, Settings settings) {
         this.classifier = ParagraphClassifier.of(model).anyTopic();
-        this.vectors = ModelImpl.of(model).network().orElseThrow().vectors();
+        this.vectors = NetworkModel.of(model).network().vectors();
         this.words = new ParagraphWords(vectors);
         this.settings = settings;
         this.random = new SplittableRandom(settings.seed());
@@ -71,12 +71,12 @@ public final class UnrelatedTraining {
 
     /** Adds the pass, and the settings of all passes, to a model with a network and a topic model, and leaves both as they are. */
     public static Model addTo(Model base, UnrelatedData data, Settings settings) {
-        Model model = ModelImpl.of(base).withNetworkParts(parts -> parts.withSettings(passSettings(settings)));
+        Model model = NetworkModel.of(base).withParts(parts -> parts.withSettings(passSettings(settings)));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("unrelated.sha256." + file, hash));
         UnrelatedModel unrelated = new UnrelatedTraining(model, settings).fit(data, manifest);
-        return ModelImpl.of(model)
-                .withNetworkParts(parts -> parts.withUnrelated(unrelated))
+        return NetworkModel.of(model)
+                .withParts(parts -> parts.withUnrelated(unrelated))
                 .withManifest(manifest);
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.ShapeColumns;
 import org.parasift.features.internal.recipe.Recipe;
@@ -29,8 +30,8 @@ import org.parasift.io.internal.stream.AtomicFile;
 class StageCacheTest {
     private static final Recipe SHAPE =
             new Recipe(Set.of(), List.of(new ShapeColumns()), new Weighting(Weighting.Tf.COUNT, false, false));
-    private static final Model EMPTY =
-            ModelImpl.linear(SHAPE, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+    private static final Model EMPTY = ModelImpl.of(
+            LinearEngine.of(SHAPE, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]));
 
     @TempDir
     private Path folder = Path.of("");

@@ -6,14 +6,13 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.NewsParts;
 
 class StagePartsTest {
     @Test
     void thePartsOfTheBuiltInModelAreRestored() throws IOException {
-        NewsParts parts =
-                ModelImpl.of(ParagraphClassifier.builtIn().model()).engine().newsParts();
+        NewsParts parts = NewsModel.of(ParagraphClassifier.builtIn().model()).parts();
         StageParts read =
                 StageCodecs.PARTS.decode(StageCodecs.PARTS.encode(new StageParts(parts, Map.of("seed", "1"))));
         assertThat(read.manifest()).isEqualTo(Map.of("seed", "1"));

@@ -33,7 +33,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.MarkupModel;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Hashes;
@@ -529,7 +530,8 @@ class CompareDevelopmentTest {
     private Path keepingAll() throws IOException {
         Path file = data.resolve("keeping.psm");
         Calibration doubt = new Calibration.Isotonic(List.of(0.0, 1.0), List.of(0.2, 0.8));
-        Model doubting = ModelImpl.of(ModelFile.read(strong)).with(doubt).withGolden(List.of());
+        Model doubting =
+                SelfChecks.record(ModelLabels.of(ModelFile.read(strong)).withCalibration(doubt), List.of());
         ModelFile.write(doubting.withPolicy(new DecisionPolicy("spam", 1, 1)), file);
         return file;
     }

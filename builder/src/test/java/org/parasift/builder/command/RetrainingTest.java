@@ -29,7 +29,10 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.text.Article;
 
@@ -90,10 +93,14 @@ class RetrainingTest {
                 .contains("held-out sites, english articles: spam F1")
                 .doesNotContain("these settings");
         ModelImpl model = ModelImpl.of(ModelFile.read(shared.resolve("first.psm")));
-        assertThat(model.trees()).isEmpty();
+        assertThat(ModelDescription.trees(model.engine()).map(TreeStages::first))
+                .isEmpty();
         assertThat(model.judgesSubject()).isTrue();
-        assertThat(model.removesUnrelated()).isTrue();
-        assertThat(model.engine().networkParts().hasOffTopic()).isTrue();
+        assertThat(NetworkModel.find(model)
+                        .filter(NetworkModel::removesUnrelated)
+                        .isPresent())
+                .isTrue();
+        assertThat(NetworkModel.of(model).parts().hasOffTopic()).isTrue();
         assertCleans(model);
     }
 

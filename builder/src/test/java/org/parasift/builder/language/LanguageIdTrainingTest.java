@@ -21,7 +21,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.train.corpus.InputException;
 
 class LanguageIdTrainingTest {
@@ -96,8 +96,8 @@ class LanguageIdTrainingTest {
         LanguageIdModel identifier = train();
         Path file = folder.resolve("model.psm");
         ModelFile.write(
-                ModelImpl.of(ParagraphClassifier.builtIn().model())
-                        .withNewsParts(parts -> parts.withLanguageId(identifier)),
+                NewsModel.of(ParagraphClassifier.builtIn().model())
+                        .withParts(parts -> parts.withLanguageId(identifier)),
                 file);
         Model read = ModelFile.read(file);
         assertThat(bytes(read.languageIdModel().orElseThrow())).isEqualTo(bytes(identifier));

@@ -14,7 +14,8 @@ import org.parasift.builder.segments.Scraper;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.train.internal.settings.Settings;
@@ -29,10 +30,10 @@ class NetworkFitterTest {
             .with("network.corrections.embedding-rate", "0.03");
     private static final Model PARTS = ParagraphClassifier.builtIn().model();
     private static final SubwordVectors VECTORS =
-            ModelImpl.of(PARTS).network().orElseThrow().vectors();
+            NetworkModel.of(PARTS).network().vectors();
 
     private final SampleEncoder encoder =
-            new SampleEncoder(new NetworkRows(ModelImpl.of(PARTS).engine().newsParts(), VECTORS), 1);
+            new SampleEncoder(new NetworkRows(NewsModel.of(PARTS).parts(), VECTORS), 1);
     private final Sample labelled = sample(SyntheticParagraph.spam(QUESTION), Sample.Source.DRAWN);
     private final Sample correction = sample(SyntheticParagraph.own(QUESTION), Sample.Source.CORRECTION);
 

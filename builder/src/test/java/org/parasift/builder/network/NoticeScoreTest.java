@@ -15,7 +15,8 @@ import org.parasift.builder.segments.Scraper;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
@@ -27,10 +28,10 @@ class NoticeScoreTest {
     private static final Settings SETTINGS = BuiltInSettings.defaults().with("network.table-size", 4096);
     private static final Model PARTS = ParagraphClassifier.builtIn().model();
     private static final SubwordVectors VECTORS =
-            ModelImpl.of(PARTS).network().orElseThrow().vectors();
+            NetworkModel.of(PARTS).network().vectors();
 
     private final SampleEncoder encoder =
-            new SampleEncoder(new NetworkRows(ModelImpl.of(PARTS).engine().newsParts(), VECTORS), 1);
+            new SampleEncoder(new NetworkRows(NewsModel.of(PARTS).parts(), VECTORS), 1);
     private final NoticeScore score =
             NoticeScore.fit(Phrases.list("countries").stream().map(this::sample).toList(), SETTINGS);
     private final List<Sample.Unit> unseen = sample("Ruritania").units();

@@ -4,9 +4,8 @@
  * <ol>
  *   <li>{@code cleaning} turns predictions into a cleaned text.
  *   <li>{@code classifier} runs a model on an article or a text.
- *   <li>{@code model.file} reads and writes whole models.
- *   <li>{@code legacy} has the tree models of old releases. Only the file reader names it.
- *   <li>{@code model} has the other kinds of model.
+ *   <li>{@code model} has the kinds of model, which assemble their passes, and reads and writes them.
+ *   <li>{@code legacy} has the parts and passes of the tree models of old releases.
  *   <li>{@code pipeline} runs the passes of a prediction in order, and makes the decisions.
  *   <li>{@code parts} has the parts of a model, such as the network, each with its weights and passes.
  *   <li>{@code pipeline.unit} has the table that the passes read and write.

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.learned.Lexicon;
@@ -69,13 +70,14 @@ class VectorModelTest {
         VectorTable custom = VectorTable.of(List.of("war"), List.of(new float[] {1, 2}));
         VectorTable first = VectorTable.builtIn("multilingual-1").orElseThrow();
         for (VectorTable table : List.of(VectorTable.builtIn(), first, custom)) {
-            Model model = ModelImpl.linear(
-                    recipe(table), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 1});
+            Model model = ModelImpl.of(LinearEngine.of(
+                    recipe(table), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 1
+                    }));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             ModelFile.write(model, out);
             assertThat(out.size()).isLessThan(1000);
             Model read = ModelFile.read(new ByteArrayInputStream(out.toByteArray()));
-            assertThat(ModelImpl.of(read).recipe().vectorTable()).contains(table);
+            assertThat(ModelImpl.of(read).engine().recipe().vectorTable()).contains(table);
         }
     }
 

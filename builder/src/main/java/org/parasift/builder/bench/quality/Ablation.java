@@ -8,7 +8,7 @@ import org.parasift.bench.report.Table;
 import org.parasift.builder.data.NewsData;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
@@ -78,7 +78,7 @@ final class Ablation {
     Table rules() {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(errors("none", model));
-        RULES.forEach(rule -> rows.add(errors(name(rule), ModelImpl.of(model).without(rule))));
+        RULES.forEach(rule -> rows.add(errors(name(rule), NewsModel.of(model).without(rule))));
         return new Table(
                 "Hand-set rules",
                 "Errors with one rule switched off, on the labelled lines and on the synthetic insertions of generator B.",

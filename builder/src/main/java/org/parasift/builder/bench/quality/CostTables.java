@@ -14,7 +14,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.MarkupModel;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -73,7 +73,7 @@ final class CostTables {
         cleaners.put("all parts", cleaner(reference));
         cleaners.put("recurrent layers", cleaner(masked.withoutRecurrentLayers()));
         Ablation.RULES.forEach(rule -> cleaners.put(
-                Ablation.name(rule), cleaner(ModelImpl.of(reference).without(rule))));
+                Ablation.name(rule), cleaner(NewsModel.of(reference).without(rule))));
         return timeTable(
                 "Without the recurrent layers or a rule",
                 "The time for " + articles.size()

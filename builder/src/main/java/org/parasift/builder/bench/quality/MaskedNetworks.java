@@ -9,6 +9,8 @@ import org.parasift.builder.network.NetworkRows;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkEngine;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
@@ -32,8 +34,8 @@ final class MaskedNetworks {
     /** Takes a model with a network, and the articles over which each input is averaged. */
     MaskedNetworks(Model model, List<Article> articles) {
         this.model = model;
-        this.network = ModelImpl.of(model).network().orElseThrow();
-        this.rows = new NetworkRows(ModelImpl.of(model).engine().newsParts(), network.vectors());
+        this.network = NetworkModel.of(model).network();
+        this.rows = new NetworkRows(NewsModel.of(model).parts(), network.vectors());
         this.means = means(
                 network,
                 articles.stream()
@@ -110,8 +112,8 @@ final class MaskedNetworks {
         Network changed = new Network(network.vectors(), network.embeddings(), layers, network.offsets());
         return ModelImpl.of(NetworkEngine.of(
                         changed,
-                        ModelImpl.of(model).recipe(),
-                        ModelImpl.of(model).engine().newsParts()))
+                        ModelImpl.of(model).engine().recipe(),
+                        NewsModel.of(model).parts()))
                 .withPolicy(model.policy());
     }
 }

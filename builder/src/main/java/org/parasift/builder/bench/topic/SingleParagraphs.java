@@ -18,6 +18,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
@@ -36,8 +37,10 @@ final class SingleParagraphs {
     private SingleParagraphs(Model model) {
         ModelImpl own = ModelImpl.of(model);
         this.classifier = ParagraphClassifier.of(model);
-        this.withoutScore = own.engine().networkParts().hasOffTopic()
-                ? ParagraphClassifier.of(own.withNetworkParts(NetworkParts::withoutOffTopic))
+        this.withoutScore = NetworkModel.find(own)
+                        .filter(network -> network.parts().hasOffTopic())
+                        .isPresent()
+                ? ParagraphClassifier.of(NetworkModel.of(own).withParts(NetworkParts::withoutOffTopic))
                 : classifier;
     }
 

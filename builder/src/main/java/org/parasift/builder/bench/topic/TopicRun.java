@@ -25,7 +25,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -75,7 +75,7 @@ public final class TopicRun {
      * @throws BenchException if the model has no topic model
      */
     public TopicRun(Model model) {
-        if (ModelImpl.of(model).topicModel().isEmpty()) {
+        if (NewsModel.topicOf(model).isEmpty()) {
             throw new BenchException("the model has no topic model (expected one made by train --shipped)");
         }
         this.model = model;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.text.Article;
 
 @Tag("slow")
@@ -31,8 +31,7 @@ class MaskedNetworksTest {
 
     @Test
     void everyInputIsInOneGroup() {
-        int inputs =
-                ModelImpl.of(model).network().orElseThrow().layers().input().inputs();
+        int inputs = NetworkModel.of(model).network().layers().input().inputs();
         assertThat(all).isEqualTo(IntStream.range(0, inputs).boxed().toList());
     }
 

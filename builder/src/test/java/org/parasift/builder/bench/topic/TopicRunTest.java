@@ -19,7 +19,7 @@ import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
 
@@ -119,8 +119,8 @@ class TopicRunTest {
                 new TopicArticle("r", "", "", "", RUSSIAN, TopicLabel.OTHER, 10, "ru"));
         List<TopicArticle> articles =
                 Collections.nCopies(20, distinct).stream().flatMap(List::stream).toList();
-        return ModelImpl.of(ParagraphClassifier.builtIn().model())
-                .withNewsTopic(GeopoliticsTraining.fit(articles, BuiltInSettings.defaults()));
+        return NewsModel.of(ParagraphClassifier.builtIn().model())
+                .withTopic(GeopoliticsTraining.fit(articles, BuiltInSettings.defaults()));
     }
 
     private static String json(String topic, String text) {

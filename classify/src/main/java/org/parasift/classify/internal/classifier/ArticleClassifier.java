@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsEngine;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.text.site.ArticleSite;
@@ -30,7 +31,7 @@ public final class ArticleClassifier {
         this.analyzers = analyzers;
         this.markup = markup;
         this.defaults = defaults;
-        this.featureColumns = model.recipe().featureColumns().orElse(null);
+        this.featureColumns = model.engine().recipe().featureColumns().orElse(null);
     }
 
     /** Creates a classifier that reads the markup of pages only if the model asks for it. */
@@ -40,7 +41,7 @@ public final class ArticleClassifier {
     }
 
     static ArticleClassifier of(ModelImpl model, Analyzers analyzers) {
-        MarkupSetting markup = model.usesMarkup() ? MarkupSetting.BUILT_IN : MarkupSetting.IGNORED;
+        MarkupSetting markup = model.metadata().options().usesMarkup() ? MarkupSetting.BUILT_IN : MarkupSetting.IGNORED;
         return new ArticleClassifier(model, analyzers, markup, ArticleSettings.DEFAULT);
     }
 
@@ -84,11 +85,12 @@ public final class ArticleClassifier {
                     ? settings.withSite(ArticleSite.parse(context.site()).get())
                     : settings.withTemplateSite(context.templateSite());
         }
-        String title = model.topicFilter().isPresent() ? context.title() : "";
+        String title =
+                model.engine() instanceof NewsEngine news && news.newsParts().topic() != null ? context.title() : "";
         if (title.isEmpty() && !markup.isIgnored()) {
             title = context.page().map(page -> page.metadata().title()).orElse("");
         }
-        return settings.withTitle(model.pipeline().readable(title));
+        return settings.withTitle(model.engine().readable(title));
     }
 
     /** Adds the cells of the model's feature columns, or throws {@code MissingColumnException}. */
@@ -108,10 +110,9 @@ public final class ArticleClassifier {
 
     /** Returns the code of a text's language, or {@code und} if it is unknown or this is not a news model. */
     public String identifyLanguage(String text) {
-        return model.pipeline()
-                .languageDetector()
-                .map(detector -> detector.identify(model.pipeline().readable(text)))
-                .orElse(LanguageDetector.UNKNOWN);
+        return model.engine() instanceof NewsEngine news
+                ? news.languageDetector().identify(news.readable(text))
+                : LanguageDetector.UNKNOWN;
     }
 
     /**

@@ -14,6 +14,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.classifier.ArticleAnalysis.Results;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsEngine;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.singletext.SingleTextPass;
@@ -177,9 +178,10 @@ public final class ArticleScoring {
 
     /** Returns the article's topic, even if the topic filter is off. It is empty if the model has no topic model. */
     public Optional<Topic> topic() {
-        return model.topicFilter()
-                .map(present -> analyzers.use(
-                        analyzer -> analyzer.topic(table(analyzer)).result()));
+        return hasTopicModel()
+                ? Optional.of(analyzers.use(
+                        analyzer -> analyzer.topic(table(analyzer)).result()))
+                : Optional.empty();
     }
 
     /**
@@ -189,25 +191,30 @@ public final class ArticleScoring {
      * @return the contributions by descending magnitude, positive in favour of the topic; empty if the topic is not checked
      */
     public List<Reason> topicReasons() {
-        return model.topicFilter().isEmpty()
-                ? List.of()
-                : analyzers.use(analyzer -> analyzer.topic(table(analyzer)).words());
+        return hasTopicModel()
+                ? analyzers.use(analyzer -> analyzer.topic(table(analyzer)).words())
+                : List.of();
     }
 
     /** Returns what a correction of the topic model reads; empty if the topic is not checked. */
     public Optional<TopicEvidence> topicEvidence() {
-        return model.topicFilter()
-                .flatMap(present ->
-                        analyzers.use(analyzer -> analyzer.topic(table(analyzer)) instanceof ScoredTopic topic
-                                ? Optional.of(topic.evidence())
-                                : Optional.empty()));
+        if (!hasTopicModel()) {
+            return Optional.empty();
+        }
+        return analyzers.use(analyzer -> analyzer.topic(table(analyzer)) instanceof ScoredTopic topic
+                ? Optional.of(topic.evidence())
+                : Optional.empty());
+    }
+
+    private boolean hasTopicModel() {
+        return model.engine() instanceof NewsEngine news && news.newsParts().topic() != null;
     }
 
     /** Returns the code of the language of the article, or of the story of a web page. */
     public String language() {
-        return model.pipeline().languageDetector().isEmpty()
-                ? LanguageDetector.UNKNOWN
-                : analyzers.use(analyzer -> table(analyzer).language());
+        return model.engine() instanceof NewsEngine
+                ? analyzers.use(analyzer -> table(analyzer).language())
+                : LanguageDetector.UNKNOWN;
     }
 
     /** Computes all results for the {@link #body} in one request. If {@code wholeLines} is true, each paragraph is one segment. */
@@ -217,13 +224,15 @@ public final class ArticleScoring {
             Results paragraphs = Results.of(ScoredSegment.wholeLines(body(), table), model);
             Results segments = paragraphs;
             Set<Integer> continuations = Set.of();
-            if (!wholeLines && model.segmentModel().isPresent()) {
+            if (!wholeLines
+                    && model.engine() instanceof NewsEngine news
+                    && news.newsParts().segments() != null) {
                 List<ScoredSegment> found = analyzer.segments(table);
                 segments = Results.of(found, model);
                 continuations = ArticleAnalysis.continuations(found);
             }
             Optional<Topic> topic =
-                    model.topicFilter().map(present -> analyzer.topic(table).result());
+                    hasTopicModel() ? Optional.of(analyzer.topic(table).result()) : Optional.empty();
             boolean isMixed = !table.isOtherLanguage() && table.otherLanguageFraction() > 0;
             return new ArticleAnalysis(paragraphs, segments, continuations, topic, table.language(), isMixed);
         });
@@ -252,8 +261,9 @@ public final class ArticleScoring {
         Unit unit = dropped.segment.isPresent()
                 ? scoredSegments(analyzer).get(dropped.segment.getAsInt()).unit()
                 : table(analyzer).ofLine(bodyLine);
-        List<String> dropLabels =
-                model.dropLabels().stream().map(model.labelNames()::standard).toList();
+        List<String> dropLabels = model.dropLabels().stream()
+                .map(model.metadata().labelNames()::standard)
+                .toList();
         return RemovalReasons.of(
                 dropped.verdict,
                 unit.prediction,

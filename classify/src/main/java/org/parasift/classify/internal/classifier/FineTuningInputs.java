@@ -1,6 +1,5 @@
 package org.parasift.classify.internal.classifier;
 
-import org.parasift.classify.internal.model.Pipeline;
 import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
@@ -8,6 +7,7 @@ import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Receives the inputs that a {@code FineTuning} has at prediction time, in order to fit one. */
@@ -30,10 +30,10 @@ public interface FineTuningInputs {
      * @param into receives each paragraph in order
      */
     static void extract(ArticleScoring scoring, FineTuningInputs into) {
-        scoring.readTextTable(table -> extract(table, scoring.model().pipeline(), into));
+        scoring.readTextTable(table -> extract(table, scoring.model().engine().extractor(), into));
     }
 
-    private static void extract(UnitTable table, Pipeline pipeline, FineTuningInputs into) {
+    private static void extract(UnitTable table, Extractor extractor, FineTuningInputs into) {
         FeatureBuffer features = new FeatureBuffer();
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();
@@ -42,9 +42,9 @@ public interface FineTuningInputs {
             }
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 AnalyzedPage page = scorer.text().page();
-                pipeline.extractor().bags(page, scores.index(), features);
+                extractor.bags(page, scores.index(), features);
                 int sparse = features.size();
-                pipeline.extractor().extract(page, scores.index(), features);
+                extractor.extract(page, scores.index(), features);
                 into.accept(line, Correction.spamScore(scores.values()), features, sparse);
             }
         }

@@ -18,7 +18,10 @@ public final class MarkupSetting {
 
     /** A stored text model may ask for an earlier built-in markup model. */
     public static final MarkupSetting BUILT_IN = new MarkupSetting(
-            text -> text.usesMarkup() ? MarkupModel.builtInFor(text.options()) : MarkupModel.builtIn(), false);
+            text -> text.metadata().options().usesMarkup()
+                    ? MarkupModel.builtInFor(text.metadata().options())
+                    : MarkupModel.builtIn(),
+            false);
 
     /** Returns the markup model that goes with a text model. */
     private final @Nullable Function<ModelImpl, MarkupModel> models;

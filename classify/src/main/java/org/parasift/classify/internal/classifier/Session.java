@@ -31,9 +31,9 @@ public final class Session {
         this.analyzer = own.pipeline().analyzer();
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
-        this.names = own.labelNames();
-        this.featureColumns = own.featureColumns();
-        this.thresholds = own.labelRules().thresholds();
+        this.names = own.metadata().labelNames();
+        this.featureColumns = own.engine().recipe().columnNames();
+        this.thresholds = own.metadata().labelRules().thresholds();
     }
 
     /**

@@ -6,6 +6,7 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.Unit;
@@ -66,15 +67,20 @@ public final class TextScoring {
     private Unit unit(Analyzer analyzer, String text) {
         UnitTable table = analyze(analyzer, text);
         // A line of nothing but Markdown syntax has no unit.
-        boolean byLine = table.size() == 0 || model.singleTexts().isPresent();
+        boolean byLine = table.size() == 0 || isTunedOnTexts();
         return byLine ? table.ofLine(0) : table.get(0);
     }
 
+    private boolean isTunedOnTexts() {
+        return model.engine() instanceof NetworkEngine network
+                && network.networkParts().singleTexts() != null;
+    }
+
     private UnitTable analyze(Analyzer analyzer, String text) {
-        if (model.singleTexts().isPresent()) {
+        if (isTunedOnTexts()) {
             return analyzer.analyze(Article.of("", List.of(text)), settings); // as training reads it
         }
-        if (model.pipeline().readsOneLineAsArticle()) {
+        if (model.engine().readsOneLineAsArticle()) {
             Article line = ParagraphSplitter.split("", text);
             if (line.paragraphs().size() == 1) {
                 return analyzer.analyze(line, settings);

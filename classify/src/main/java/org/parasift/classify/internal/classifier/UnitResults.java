@@ -19,8 +19,8 @@ final class UnitResults {
     /** Copies the prediction of a unit, for a paragraph or segment in it. */
     static Verdict verdict(Unit unit, Paragraph range, ModelImpl model) {
         UnitPrediction prediction = unit.prediction;
-        LabelNames names = model.labelNames();
-        int label = prediction.label(model.labelRules().thresholds());
+        LabelNames names = model.metadata().labelNames();
+        int label = prediction.label(model.metadata().labelRules().thresholds());
         return new Verdict(
                 range,
                 names.named(prediction.labels().get(label)),
@@ -33,7 +33,7 @@ final class UnitResults {
     /** Explains the prediction of a unit, for a paragraph or segment in it. */
     static Explanation explanation(Unit unit, Paragraph range, ModelImpl model) {
         Explanation own = unit.prediction.explain(verdict(unit, range, model));
-        String label = model.labelNames().named(own.label());
+        String label = model.metadata().labelNames().named(own.label());
         return label.equals(own.label())
                 ? own
                 : new Explanation(own.verdict(), label, own.output(), own.score(), own.reasons());

@@ -24,6 +24,7 @@ import org.parasift.classify.internal.classifier.ArticleScoring.Dropped;
 import org.parasift.classify.internal.cleaning.HeaderRules.KeptLines;
 import org.parasift.classify.internal.cleaning.Predictions.Entry;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.text.cut.ParagraphCuts;
 import org.parasift.classify.internal.text.cut.SegmentCuts;
@@ -79,7 +80,7 @@ public final class CleaningResult extends CleanedArticle {
     private static CleaningResult of(ArticleScoring scoring, CleaningRules rules, Request request) {
         ArticleAnalysis analysis = scoring.analysis(rules.wholeLines());
         ModelImpl model = scoring.model();
-        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
+        List<String> dropLabels = model.metadata().labelRules().dropLabels(model.policy());
         Predictions ofBody = Predictions.of(analysis, scoring.body(), rules.phrases(), dropLabels);
         Predictions predictions = scoring.export()
                 .map(text -> new FieldRules(text, rules.phrases(), dropLabels)
@@ -250,7 +251,7 @@ public final class CleaningResult extends CleanedArticle {
     public Optional<TopicModel> topicFilter() {
         boolean isOn = scoring.model().judgesSubject()
                 && (isRescued() || !scoring.settings().anyTopic());
-        return isOn ? scoring.model().topicModel() : Optional.empty();
+        return isOn ? NewsModel.topicOf(scoring.model()) : Optional.empty();
     }
 
     /**
@@ -270,7 +271,7 @@ public final class CleaningResult extends CleanedArticle {
             return false;
         }
         // The filter spares paragraphs in another language only if there are enough of them. Such articles are rare.
-        ArticleScoring stricter = scoring.with(scoring.model().withSubjectThreshold(threshold));
+        ArticleScoring stricter = scoring.with(NewsModel.withTopicThreshold(scoring.model(), threshold));
         return !of(stricter, rules, request).text().isBlank();
     }
 
@@ -423,7 +424,7 @@ public final class CleaningResult extends CleanedArticle {
     private DecisionReasons decisionReasons() {
         ModelImpl model = scoring.model();
         DecisionPolicy policy = model.policy();
-        return new DecisionReasons(policy, model.labelRules().dropLabels(policy));
+        return new DecisionReasons(policy, model.metadata().labelRules().dropLabels(policy));
     }
 
     private List<RemovedSpan> explainCuts() {

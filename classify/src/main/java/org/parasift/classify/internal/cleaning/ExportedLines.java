@@ -55,7 +55,7 @@ record ExportedLines(ArticleScoring scoring, IntPredicate isRemoved, boolean kee
         Verdict own = scoring.texts().classify(line.text());
         Verdict placed = new Verdict(place, own.label(), own.probability(), own.decision(), own.probabilities());
         ModelImpl model = scoring.model();
-        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
+        List<String> dropLabels = model.metadata().labelRules().dropLabels(model.policy());
         boolean modelDecides = line.phrase().isEmpty() && Collections.disjoint(model.labels(), dropLabels);
         return new ExportedLine(
                 line.text(),

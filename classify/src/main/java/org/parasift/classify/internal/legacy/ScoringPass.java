@@ -29,15 +29,13 @@ public final class ScoringPass implements Pass {
 
     private final TextModelScorer textScorer;
     private final Optional<Supplier<BlockModel>> languageNeutral;
-    private final Optional<EnglishCheck> englishCheck;
+    private final EnglishCheck englishCheck;
     private final UnknownLanguageScorer unknownLanguage;
 
     /** Creates the pass; without a language-neutral model, text in other languages gets even odds. */
     public ScoringPass(
-            TextModelScorer textScorer,
-            Optional<Supplier<BlockModel>> languageNeutral,
-            Optional<LanguageDetector> language) {
-        this.englishCheck = language.map(LanguageDetector::englishCheck);
+            TextModelScorer textScorer, Optional<Supplier<BlockModel>> languageNeutral, LanguageDetector language) {
+        this.englishCheck = language.englishCheck();
         this.textScorer = textScorer;
         this.languageNeutral = languageNeutral;
         this.unknownLanguage = UnknownLanguageScorer.of(textScorer.model());
@@ -109,9 +107,6 @@ public final class ScoringPass implements Pass {
     private boolean isEnglishParagraph(Unit unit) {
         char[] chars = textScorer.text().page().chars();
         return unit.length() >= LONG
-                && englishCheck
-                        .orElseThrow()
-                        .measure(chars, unit.start, unit.end)
-                        .isEnglish();
+                && englishCheck.measure(chars, unit.start, unit.end).isEnglish();
     }
 }

@@ -4,15 +4,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
-import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.score.BoostedScorer;
 import org.parasift.classify.internal.score.PreparedText;
@@ -68,12 +67,21 @@ public record TreeScorer(
     }
 
     /** Returns the oldest format version that has these stages. */
-    int formatVersion() {
+    public int formatVersion() {
         return second.map(own -> own.columns().containsAll(LayoutColumns.NAMES) ? 3 : 2)
                 .orElse(1);
     }
 
-    void write(Link link, ModelWriter out) throws IOException {
+    /** Reads the sections that follow those of the first stage. */
+    public static TreeScorer read(ModelContainer file, Ensemble first) {
+        return new TreeScorer(
+                first,
+                file.optional("RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step"))),
+                file.optional("CTXT", TreeSection::readEnsemble));
+    }
+
+    /** Writes the sections of both stages. */
+    public void write(Link link, ModelWriter out) throws IOException {
         TreeSection.writeLinked(link, trees, out);
         out.optional("RUNS", smoothing, (runs, to) -> {
             to.writeInt(runs.output());
@@ -82,12 +90,8 @@ public record TreeScorer(
         out.optional("CTXT", second.map(Ensemble::nodes), TreeSection::write);
     }
 
-    TreeStages stages() {
-        return new TreeStages(new Trees(trees), smoothing, second.map(Trees::new));
-    }
-
     /** Applies the hand-set rules that the trees were calibrated with, except for those that are switched off. */
-    TreeScorer withRules(Set<FixedRule> omitted) {
+    public TreeScorer withRules(Set<FixedRule> omitted) {
         return new TreeScorer(
                 trees,
                 omitted.contains(FixedRule.RUN_SMOOTHING) ? Optional.empty() : smoothing,
@@ -96,7 +100,7 @@ public record TreeScorer(
     }
 
     /** Removes the score for the topic, which only the trees of format versions 1 and 2 have. */
-    TreeScorer withoutTopicOutput() {
+    public TreeScorer withoutTopicOutput() {
         if (outputs() <= UnitScorer.TOPIC) {
             return this;
         }

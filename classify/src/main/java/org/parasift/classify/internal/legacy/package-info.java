@@ -1,8 +1,8 @@
 /**
- * Predicts with tree models, as the built-in models of releases up to 0.5.0 do. A network needs nothing from this package or
- * its subpackages. Internal: may change in any release.
+ * Predicts with tree models, as the built-in models of releases up to 0.5.0 do. A network uses only {@code
+ * ScoringPass}, and only if its file has trees for other languages. Internal: may change in any release.
  *
- * <p>Start with {@code OldTrees}, which creates the engines. {@code TreePasses} lists the passes of each {@code Generation}. {@code ScoringPass}
+ * <p>Start with {@code model.NewsTreeEngine}, which lists the passes of each {@code Generation}. {@code ScoringPass}
  * scores English text with a {@code TreeScorer}, whose two stages {@code ContextScorer} runs, and other text with a
  * {@code LanguageNeutralScorer}. {@code PiecePass} corrects the scores of the segments of a line, here called pieces.
  * {@code StorySentencePass}, {@code LongParagraphPass} and {@code EnglishParagraphPass} revise the predictions. Older models
@@ -50,7 +50,7 @@
  *       article; otherwise the trees would trust them too much.
  * </ul>
  *
- * <p>Stored models depend on their exact behaviour, so do not change it. Only the file reader, {@code ModelSections}, uses this package.
+ * <p>Stored models depend on their exact behaviour, so do not change it. Only the engines and the file reader use this package.
  */
 @NullMarked
 package org.parasift.classify.internal.legacy;

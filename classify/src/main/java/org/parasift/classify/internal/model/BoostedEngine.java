@@ -17,7 +17,7 @@ public final class BoostedEngine extends Engine {
     private final Ensemble trees;
 
     /** Creates an engine whose trees have one output per label, or one for the second of two labels. */
-    public BoostedEngine(CommonParts common, Ensemble trees) {
+    BoostedEngine(CommonParts common, Ensemble trees) {
         super(common, new BoostedScorer(trees));
         this.trees = trees;
     }
@@ -29,18 +29,17 @@ public final class BoostedEngine extends Engine {
     }
 
     @Override
-    protected void writeScorer(ModelWriter out) throws IOException {
+    void writeScorer(ModelWriter out) throws IOException {
         TreeSection.writeLinked(common().link(), trees, out);
     }
 
     @Override
     public Optional<TreeStages> trees() {
-        return Optional.of(new TreeStages(new Trees(trees), Optional.empty(), Optional.empty()));
+        return Optional.of(stages());
     }
 
-    @Override
-    public String description() {
-        return "boosted trees";
+    TreeStages stages() {
+        return new TreeStages(new Trees(trees), Optional.empty(), Optional.empty());
     }
 
     @Override
@@ -49,7 +48,7 @@ public final class BoostedEngine extends Engine {
     }
 
     @Override
-    public Engine with(CommonParts other) {
+    Engine with(CommonParts other) {
         return new BoostedEngine(other, trees);
     }
 }

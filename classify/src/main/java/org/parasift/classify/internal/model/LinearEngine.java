@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.model;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -8,8 +9,11 @@ import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** A general text classifier with one weight per feature and label. */
 public final class LinearEngine extends Engine {
@@ -48,7 +52,30 @@ public final class LinearEngine extends Engine {
         return of(common, WeightChanges.ofTwo(common.link(), bias, keys, all));
     }
 
-    public static LinearEngine read(ModelContainer file, CommonParts common) {
+    /** Creates an engine whose features use no learned tables. */
+    public static LinearEngine of(
+            Recipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
+        return of(recipe, labels, link, bias, keys, weights, Knowledge.NONE);
+    }
+
+    /** Creates an engine from an array with the weight at index {@code feature * labels + label}. */
+    public static LinearEngine of(
+            Recipe recipe,
+            List<String> labels,
+            Link link,
+            double[] bias,
+            long[] keys,
+            double[] weights,
+            Knowledge knowledge) {
+        int count = labels.size();
+        if (bias.length != count || weights.length != (long) keys.length * count) {
+            throw new IllegalArgumentException(bias.length + " biases and " + weights.length + " weights for "
+                    + keys.length + " features of " + count + " labels");
+        }
+        return of(new CommonParts(recipe, labels, link, knowledge), bias, keys, i -> weights[i]);
+    }
+
+    static LinearEngine read(ModelContainer file, CommonParts common) {
         return file.required(
                 "LINR",
                 from -> of(
@@ -57,7 +84,7 @@ public final class LinearEngine extends Engine {
     }
 
     @Override
-    protected void writeScorer(ModelWriter out) throws IOException {
+    void writeScorer(ModelWriter out) throws IOException {
         out.section("LINR", to -> {
             to.writeByte(common().link().ordinal());
             WeightSections.writeWeights(weights, common().knowledge().idf(), true, to);
@@ -70,17 +97,12 @@ public final class LinearEngine extends Engine {
     }
 
     @Override
-    public String description() {
-        return "linear, " + weights.rows() + " features";
-    }
-
-    @Override
-    public Engine with(CommonParts other) {
+    Engine with(CommonParts other) {
         return of(other, weights);
     }
 
     @Override
-    public Engine compact(int mostFeatures) {
+    Engine compact(int mostFeatures) {
         LinearWeights small = WeightChanges.compact(weights, mostFeatures);
         return of(common().withKnowledge(WeightChanges.only(small, common().knowledge())), small);
     }

@@ -1,9 +1,9 @@
 package org.parasift.classify.internal.model;
 
 import java.util.List;
-import java.util.SortedMap;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.text.LabelList;
 
 /**
@@ -18,15 +18,26 @@ record ModelDecisions(List<String> labels, ModelMetadata metadata) {
         return labels.contains(policy.dropLabel()) ? metadata.labelRules().dropLabels(policy) : List.of();
     }
 
+    /** A label that happens to be called {@code spam} does not make a model a cleaner. */
+    boolean isCleaner() {
+        return !dropLabels().isEmpty()
+                && (!metadata.options().requiresDropLabel() || labels.contains(LabelNames.STANDARD.story()));
+    }
+
+    boolean supportsTemplates() {
+        return labels.size() == 2 && labels.contains(metadata.namedPolicy().dropLabel());
+    }
+
+    void requireTemplateSupport() {
+        if (!supportsTemplates()) {
+            throw new IllegalArgumentException(
+                    "site templates require a model with two labels, one of which it drops, not " + labels);
+        }
+    }
+
     /** Returns a label's index in the engine, and throws {@link IllegalArgumentException} if there is no such label. */
     int index(String label) {
         return metadata.labelNames().index(LabelList.indexOf(label, labels));
-    }
-
-    /** Returns the thresholds that the user has set, by label. */
-    SortedMap<String, Double> thresholds() {
-        List<String> byIndex = metadata.labelNames().reordered(labels);
-        return metadata.labelRules().thresholds().fixed().byName(byIndex::get);
     }
 
     ModelMetadata withDropThreshold(double probability) {

@@ -3,7 +3,6 @@ package org.parasift.classify.internal.model;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
@@ -12,13 +11,8 @@ import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.classify.internal.parts.template.PageTuning;
-import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
-import org.parasift.classify.internal.parts.unrelated.Regression;
-import org.parasift.classify.internal.parts.unrelated.Regressions;
-import org.parasift.classify.internal.parts.unrelated.TaughtSpam;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
-import org.parasift.classify.internal.parts.unrelated.WordingModel;
 
 /**
  * The parts of the passes that follow a network.
@@ -37,49 +31,15 @@ public record NetworkParts(
 
     static NetworkParts read(ModelContainer file) {
         return new NetworkParts(
-                readUnrelated(file),
+                UnrelatedModel.read(file).orElse(null),
                 file.optional("SNGL", SingleTextModel::read).orElse(null),
                 file.optional("PAGE", PageTuning::read).orElse(null),
                 file.optional("PASS", PassSettings::read).orElse(PassSettings.DEFAULT));
     }
 
-    private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
-        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD", "OFFT", "INSR").noneMatch(file::has)) {
-            return null;
-        }
-        Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
-        Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
-        Optional<WordingModel> wording = readWording(file);
-        Optional<OffTopicModel> offTopic = file.optional("OFFT", OffTopicModel::read);
-        Optional<Regression> inserted = file.optional("INSR", Regression::read);
-        return file.required(
-                "UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording, offTopic, inserted));
-    }
-
-    private static Optional<WordingModel> readWording(ModelContainer file) {
-        if (!file.has("WORD")) {
-            return Optional.empty();
-        }
-        TaughtSpam taught = file.optional("TGHT", TaughtSpam::read).orElse(TaughtSpam.NONE);
-        return file.optional("WORD", from -> WordingModel.read(from, taught));
-    }
-
-    private Optional<TaughtSpam> taughtRows() {
-        return Optional.ofNullable(unrelated)
-                .flatMap(UnrelatedModel::wording)
-                .map(WordingModel::taught)
-                .filter(TaughtSpam::hasRows);
-    }
-
     void write(ModelWriter out) throws IOException {
         if (unrelated != null) {
-            out.section("UNRL", unrelated::write);
-            out.optional("UNRT", unrelated.tuning(), UnrelatedTuning::write);
-            out.optional("UNRO", unrelated.otherLanguages(), Regressions::write);
-            out.optional("WORD", unrelated.wording(), WordingModel::write);
-            out.optional("TGHT", taughtRows(), TaughtSpam::write);
-            out.optional("OFFT", unrelated.offTopic(), OffTopicModel::write);
-            out.optional("INSR", unrelated.insertedStory(), Regression::write);
+            unrelated.write(out);
         }
         out.optional("SNGL", Optional.ofNullable(singleTexts), SingleTextModel::write);
         out.optional("PAGE", Optional.ofNullable(pageTuning), PageTuning::write);
@@ -90,25 +50,11 @@ public record NetworkParts(
 
     /** Returns the oldest format version that has a network with these parts. */
     int formatVersion() {
-        if (taughtRows().isPresent()
-                || (pageTuning != null && pageTuning.isOneWay())
-                || (unrelated != null && unrelated.insertedStory().isPresent())
-                || settings.get(PassSetting.TABLE_LINES) > 0) {
+        if ((pageTuning != null && pageTuning.isOneWay()) || settings.get(PassSetting.TABLE_LINES) > 0) {
             return 12;
         }
-        if (hasOffTopic()) {
-            return 11;
-        }
-        if (unrelated != null && unrelated.wording().isPresent()) {
-            return 10;
-        }
-        if (singleTexts != null
-                || pageTuning != null
-                || !settings.isDefault()
-                || (unrelated != null && unrelated.otherLanguages().isPresent())) {
-            return 9;
-        }
-        return unrelated == null ? 7 : 8;
+        int version = singleTexts != null || pageTuning != null || !settings.isDefault() ? 9 : 7;
+        return unrelated == null ? version : Math.max(version, unrelated.formatVersion());
     }
 
     /** Throws {@link IllegalArgumentException} unless the parts have the vocabulary of a network. */
@@ -122,8 +68,9 @@ public record NetworkParts(
         }
     }
 
-    boolean removesUnrelated() {
-        return unrelated != null && settings.removesUnrelated();
+    /** Returns the model for unrelated paragraphs, if its scores change predictions. */
+    Optional<UnrelatedModel> removingUnrelated() {
+        return Optional.ofNullable(unrelated).filter(_ -> settings.removesUnrelated());
     }
 
     /** Returns whether there is a score that labels off-topic paragraphs without removing them. */

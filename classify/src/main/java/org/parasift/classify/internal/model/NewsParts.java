@@ -3,7 +3,6 @@ package org.parasift.classify.internal.model;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.internal.format.ModelContainer;
@@ -12,7 +11,6 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.parts.topic.TopicCorrection;
 
 /**
  * The optional parts that news models have in common.
@@ -31,29 +29,18 @@ public record NewsParts(
 
     public static NewsParts read(ModelContainer file) {
         return new NewsParts(
-                readTopic(file),
+                TopicFilter.read(file).orElse(null),
                 file.optional("LANG", from -> from.defer(ModelReader::skipRest, MarkupModel::readSections))
                         .orElse(null),
                 file.optional("LGID", LearnedDetector::read).orElse(null),
                 file.optional("SEGM", Segmenter::read).orElse(null));
     }
 
-    private static @Nullable TopicFilter readTopic(ModelContainer file) {
-        if (Stream.of("TOPC", "TOPV", "TOPX").noneMatch(file::has)) {
-            return null;
-        }
-        TopicFilter words = file.required("TOPC", TopicFilter::read);
-        TopicFilter filter = file.optional("TOPV", words::readExtension).orElse(words);
-        return file.optional("TOPX", TopicCorrection::read)
-                .map(filter::withCorrection)
-                .orElse(filter);
-    }
-
     /** Writes the sections, and among them that of any fine-tuning, as the format's order requires. */
     public void write(Optional<FineTuning> tuning, ModelWriter out) throws IOException {
-        out.optional("TOPC", Optional.ofNullable(topic), TopicFilter::write);
-        out.optional("TOPV", topicModel().filter(TopicModel::hasExtension), TopicModel::writeExtension);
-        out.optional("TOPX", topicCorrection(), TopicCorrection::write);
+        if (topic != null) {
+            topic.write(out);
+        }
         out.optional("FINE", tuning, FineTuning::write);
         out.optional("LANG", Optional.ofNullable(otherLanguages).map(Supplier::get), MarkupModel::writeSections);
         out.optional("LGID", Optional.ofNullable(languageId), LearnedDetector::write);
@@ -62,7 +49,7 @@ public record NewsParts(
 
     /** Returns the oldest format version that has these parts. */
     public int formatVersion() {
-        if (topicCorrection().isPresent()) {
+        if (topic != null && !topic.model().correction().isEmpty()) {
             return 11;
         }
         if (languageId != null || segments != null) {
@@ -83,10 +70,6 @@ public record NewsParts(
             return Optional.empty();
         }
         return Optional.of(languageId == null ? topic.model() : topic.model().with(languageId));
-    }
-
-    private Optional<TopicCorrection> topicCorrection() {
-        return topicModel().map(TopicModel::correction).filter(correction -> !correction.isEmpty());
     }
 
     public Optional<LanguageIdModel> languageIdModel() {

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.parts.language.EnglishCheck;
-import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedPass;
@@ -24,12 +22,11 @@ import org.parasift.text.Article;
  * The last article or page is cached, so that later requests, such as one for reasons, do not analyze it again. Owned by one thread.
  */
 public final class Analyzer implements ArticleAnalyzer {
-    private final CompiledModel model;
+
     private final TextModelScorer scorer;
     private final Passes passes;
     private final Optional<UnrelatedPass> unrelated;
-    private final Pass taughtBlocks;
-    private final Optional<EnglishCheck> englishCheck;
+    private final PageReading pages;
     private final UnitTable textTable;
     private final UnitTable pageTable;
     private final Optional<SegmentFinder> segmentFinder;
@@ -40,20 +37,26 @@ public final class Analyzer implements ArticleAnalyzer {
     /** The segments of the cached article, or null if they have not been computed. */
     private @Nullable List<ScoredSegment> segments;
 
-    public Analyzer(PassFactory factory, CompiledModel model) {
-        this.model = model;
-        this.scorer = new TextModelScorer(model.text());
-        Passes deciding = factory.passes(model, scorer);
-        this.passes = model.offTopicPass(scorer).map(deciding::endingWith).orElse(deciding);
-        this.unrelated = model.unrelatedPass(scorer);
-        this.taughtBlocks = model.pageTuning()
-                .<Pass>map(lines -> new TaughtBlockPass(model, lines, () -> new Analyzer(factory, model)))
-                .orElse(Pass.SKIP);
-        this.englishCheck = model.language().map(LanguageDetector::englishCheck);
-        this.textTable =
-                new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
-        this.pageTable = new UnitTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
-        this.segmentFinder = factory.segmentFinder(model, scorer);
+    /**
+     * Creates an analyzer from passes that share a scorer.
+     *
+     * @param segmentFinder empty if the model does not divide lines
+     * @param unrelated the pass for the unrelated blocks of a page, which also serves {@link #tunable}
+     */
+    public Analyzer(
+            TextModelScorer scorer,
+            Passes passes,
+            boolean filtersTopic,
+            Optional<SegmentFinder> segmentFinder,
+            Optional<UnrelatedPass> unrelated,
+            PageReading pages) {
+        this.scorer = scorer;
+        this.passes = passes;
+        this.segmentFinder = segmentFinder;
+        this.unrelated = unrelated;
+        this.pages = pages;
+        this.textTable = new UnitTable(scorer, scorer.outputLayer().labels().size(), filtersTopic);
+        this.pageTable = new UnitTable(scorer, MarkupScorer.LABELS.size(), filtersTopic);
     }
 
     @Override
@@ -114,10 +117,11 @@ public final class Analyzer implements ArticleAnalyzer {
         }
         discard();
         try {
-            PageStory story = PageStory.of(page, model, englishCheck);
+            PageStory story = PageStory.of(page, pages);
             analyzeStory(story, settings);
             Pass unrelatedBlocks = unrelated.isPresent() ? unrelated.get() : Pass.SKIP;
-            Passes pagePasses = new PagePasses(page, story, textTable).with(passes, taughtBlocks, unrelatedBlocks);
+            Passes pagePasses =
+                    new PagePasses(page, story, textTable).with(passes, pages.taughtBlocks(), unrelatedBlocks);
             pageTable.reset(settings);
             pageTable.setSource(page.article());
             pagePasses.findTopic(pageTable);
@@ -150,7 +154,7 @@ public final class Analyzer implements ArticleAnalyzer {
         if (!story.isWholePage()) {
             textTable.markAllStory();
         }
-        if (story.isWholePage() || story.mayBeErrorPage() || model.hasTreeTopic()) {
+        if (story.isWholePage() || story.mayBeErrorPage() || pages.topicNeedsScores()) {
             passes.run(textTable);
             passes.findTopic(textTable);
         } else {
@@ -180,7 +184,7 @@ public final class Analyzer implements ArticleAnalyzer {
         Passes unrescored = new Passes(
                 passes.layout(),
                 passes.language(),
-                GeneralPasses.scoring(scorer),
+                Passes.scoringWith(scorer),
                 passes.topic(),
                 List.of(),
                 Pass.SKIP,

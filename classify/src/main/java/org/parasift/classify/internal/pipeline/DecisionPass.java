@@ -35,9 +35,19 @@ public record DecisionPass(
     /** The index of the spam label in a news or markup model. */
     private static final int SPAM = 1;
 
-    /** Creates the pass for a model that removes one label. */
-    public DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy, boolean guardsSingleLine) {
-        this(policy, offTopicPolicy, guardsSingleLine, policy, List.of());
+    /** Creates the pass for a general text classifier, which may remove several labels. */
+    public static DecisionPass forLabels(DecisionRules rules) {
+        return new DecisionPass(rules.policy(), rules.topicPolicy(), false, rules.policy(), rules.furtherDropLabels());
+    }
+
+    /** Creates the pass for a network, whose fine-tuning can leave other thresholds to web pages. */
+    public static DecisionPass forNetwork(DecisionRules rules, DecisionPolicy markupPolicy) {
+        return new DecisionPass(rules.policy(), rules.topicPolicy(), false, markupPolicy, List.of());
+    }
+
+    /** Creates the pass for an old tree model of news. */
+    public static DecisionPass forTrees(DecisionRules rules, boolean guardsSingleLine) {
+        return new DecisionPass(rules.policy(), rules.topicPolicy(), guardsSingleLine, rules.policy(), List.of());
     }
 
     @Override

@@ -3,13 +3,11 @@ package org.parasift.classify.internal.pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.classify.internal.parts.language.EnglishCheck;
 import org.parasift.classify.internal.parts.markup.BlockScores;
 import org.parasift.text.Article;
 
@@ -31,13 +29,12 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
             Pattern.compile("(?i)(?U:\\b)(the|and|of|to|that|with|has|have|our|your)(?U:\\b)");
 
     /** Selects the story of a page. */
-    static PageStory of(ScoredPage page, CompiledModel model, Optional<EnglishCheck> check) {
+    static PageStory of(ScoredPage page, PageReading reading) {
         BlockScores blocks = page.scorer().blocks();
         boolean wholePage =
                 IntStream.range(0, page.article().paragraphs().size()).anyMatch(blocks::isUnmarked);
-        Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, model.markupPolicy());
-        return new PageStory(
-                story, wholePage, isEnglish(story, model.readable(story.text()), page.declaredLanguage(), check));
+        Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, reading.markupPolicy());
+        return new PageStory(story, wholePage, isEnglish(story, page.declaredLanguage(), reading));
     }
 
     /** Returns the kept blocks, or the whole page if there are none. */
@@ -51,13 +48,12 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
         return kept.isEmpty() ? page : Article.of(page.id(), kept);
     }
 
-    private static boolean isEnglish(
-            Article story, String text, String declaredLanguage, Optional<EnglishCheck> check) {
+    private static boolean isEnglish(Article story, String declaredLanguage, PageReading reading) {
+        String text = reading.readable().apply(story.text());
         if (story.paragraphs().isEmpty() || (text.length() < SHORT && !showsEnglish(text, declaredLanguage))) {
             return false;
         }
-        return check.isEmpty()
-                || !check.get().measure(text.toCharArray(), 0, text.length()).isOther();
+        return reading.isEnglish().test(text);
     }
 
     private static boolean showsEnglish(String text, String declaredLanguage) {

@@ -3,10 +3,11 @@ package org.parasift.classify.internal.pipeline;
 import java.util.List;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /**
  * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other
- * languages and web pages. A {@link PassFactory} supplies the passes for text, and {@link PagePasses} those for pages.
+ * languages and web pages. An engine supplies the passes for text, and {@link PagePasses} those for pages.
  *
  * @param layout adds the rows
  * @param language records the article's language
@@ -28,6 +29,37 @@ public record Passes(
         Pass templates,
         Pass lines) {
     private static final Pass PREDICTION = new PredictionPass();
+
+    /** Creates a pass that scores every unit with the text model, whatever its language. */
+    public static Pass scoringWith(TextModelScorer scorer) {
+        return table -> {
+            scorer.text().page().setCells(table.settings().cells());
+            scorer.start(table.settings().site());
+            table.score(scorer);
+        };
+    }
+
+    /** Combines two passes into one step. */
+    public static Pass inOrder(Pass first, Pass second) {
+        return table -> {
+            first.run(table);
+            second.run(table);
+        };
+    }
+
+    /** Creates a pass that records the topic of an article even if the filter is off. */
+    public static Pass ensuringTopic(Pass topic) {
+        return table -> {
+            if (table.size() > 1 && !table.hasTopic()) {
+                topic.run(table);
+            }
+        };
+    }
+
+    /** Creates a pass that selects one of two by the article's language. */
+    public static Pass byLanguage(Pass english, Pass other) {
+        return table -> (table.isOtherLanguage() ? other : english).run(table);
+    }
 
     /** Fills a table. If only its topic filter has been switched since the last run, the scores and topic are reused. */
     void run(UnitTable table) {
@@ -60,30 +92,5 @@ public record Passes(
         if (!table.hasTopic()) {
             topic.run(table);
         }
-    }
-
-    /** Returns the same passes with a further one that corrects the scores. */
-    public Passes correctingScoresWith(Pass correction) {
-        return withScoring(table -> {
-            scoring.run(table);
-            correction.run(table);
-        });
-    }
-
-    /** Returns the same passes with another way to score text that is not English. */
-    public Passes scoringOtherLanguagesWith(Pass other) {
-        return withScoring(table -> (table.isOtherLanguage() ? other : scoring).run(table));
-    }
-
-    /** Returns the same passes with a further one that runs when all decisions are final. */
-    Passes endingWith(Pass last) {
-        return new Passes(layout, language, scoring, topic, rescoring, decision, templates, table -> {
-            lines.run(table);
-            last.run(table);
-        });
-    }
-
-    private Passes withScoring(Pass other) {
-        return new Passes(layout, language, other, topic, rescoring, decision, templates, lines);
     }
 }

@@ -17,7 +17,8 @@ class BuiltInMarkupTest {
     @Test
     void aNewModelUsesTheCurrentMarkupModel() {
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
-        assertThat(MarkupModel.builtInFor(ModelImpl.of(model).options())).isSameAs(MarkupModel.builtIn());
+        assertThat(MarkupModel.builtInFor(ModelImpl.of(model).metadata().options()))
+                .isSameAs(MarkupModel.builtIn());
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.classifier.Session;
-import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.text.Article;
 
 class BuiltInTest {

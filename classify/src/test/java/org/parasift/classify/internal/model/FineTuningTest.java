@@ -15,11 +15,9 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
-import org.parasift.classify.TreeParts;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 
@@ -61,7 +59,8 @@ class FineTuningTest {
     @Test
     void scaleAndBiasApplyToTheBaseScore() {
         double[] before = scores(BASE);
-        double[] after = scores(BASE.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], false))
+        double[] after = scores(FeatureWeights.of(BASE)
+                .fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], false))
                 .orElseThrow());
         for (int p = 0; p < before.length; p++) {
             assertThat(after[p]).isCloseTo(0.5 * before[p] + 1, within(1e-9));
@@ -71,7 +70,7 @@ class FineTuningTest {
     @Test
     void contributionsAddUpToTheScore() {
         for (Explanation why : ParagraphClassifier.of(
-                        BASE.fineTuned(random(1, 0.8)).orElseThrow())
+                        FeatureWeights.of(BASE).fineTuned(random(1, 0.8)).orElseThrow())
                 .explain(ARTICLE)) {
             double sum = 0;
             for (Reason reason : why.reasons()) {
@@ -84,24 +83,28 @@ class FineTuningTest {
 
     @Test
     void twoCorrectionsMergeIntoOne() {
-        double[] first = scores(BASE.fineTuned(random(1, 0.8)).orElseThrow());
-        double[] secondAlone = scores(BASE.fineTuned(random(2, 0)).orElseThrow());
-        ModelImpl both = BASE.fineTuned(random(1, 0.8))
-                .orElseThrow()
+        double[] first =
+                scores(FeatureWeights.of(BASE).fineTuned(random(1, 0.8)).orElseThrow());
+        double[] secondAlone =
+                scores(FeatureWeights.of(BASE).fineTuned(random(2, 0)).orElseThrow());
+        ModelImpl both = FeatureWeights.of(
+                        FeatureWeights.of(BASE).fineTuned(random(1, 0.8)).orElseThrow())
                 .fineTuned(random(2, 0.5))
                 .orElseThrow();
         double[] merged = scores(both);
         for (int p = 0; p < first.length; p++) {
             assertThat(merged[p]).isCloseTo(0.5 * first[p] + secondAlone[p], within(1e-5));
         }
-        assertThat(both.size())
-                .isEqualTo(BASE.fineTuned(random(1, 1)).orElseThrow().size());
+        assertThat(FeatureWeights.of(both).size())
+                .isEqualTo(FeatureWeights.of(
+                                FeatureWeights.of(BASE).fineTuned(random(1, 1)).orElseThrow())
+                        .size());
     }
 
     @Test
     void theTopicIsReadFromTheSameTextAsBefore() {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Model keepingAll = ModelImpl.of(builtIn)
+        Model keepingAll = FeatureWeights.of(builtIn)
                 .fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false))
                 .orElseThrow();
         Article article = Article.of(
@@ -117,26 +120,30 @@ class FineTuningTest {
 
     @Test
     void survivesFilesCopiesAndCompaction() {
-        ModelImpl tuned =
-                BASE.fineTuned(random(1, 0.8)).orElseThrow().withGolden(List.of("Sign up for our newsletter"));
+        ModelImpl tuned = SelfChecks.record(
+                FeatureWeights.of(BASE).fineTuned(random(1, 0.8)).orElseThrow(), List.of("Sign up for our newsletter"));
         byte[] bytes = ModelSections.bytes(tuned);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(12);
         assertThat(scores(ModelSections.parse(bytes))).isEqualTo(scores(tuned));
-        assertThat(scores(TreeParts.withKnowledge(tuned, tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
+        assertThat(scores(TreeParts.withKnowledge(tuned, tuned.engine().common().knowledge())
+                        .withPolicy(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));
 
-        assertThat(tuned.compact(20).size()).isEqualTo(20);
-        Model compact = ModelSections.parse(ModelSections.bytes(tuned.compact(100_000)));
+        assertThat(FeatureWeights.of(FeatureWeights.of(tuned).compact(20)).size())
+                .isEqualTo(20);
+        Model compact =
+                ModelSections.parse(ModelSections.bytes(FeatureWeights.of(tuned).compact(100_000)));
         assertThat(scores(compact)).containsExactly(scores(tuned), within(0.05));
-        assertThat(scores(ModelImpl.of(compact).fineTuned(random(2, 1)).orElseThrow()))
-                .containsExactly(scores(tuned.fineTuned(random(2, 1)).orElseThrow()), within(0.1));
+        assertThat(scores(FeatureWeights.of(compact).fineTuned(random(2, 1)).orElseThrow()))
+                .containsExactly(
+                        scores(FeatureWeights.of(tuned).fineTuned(random(2, 1)).orElseThrow()), within(0.1));
     }
 
     @Test
     void linearModelsAreRefused() {
-        ModelImpl linear = ModelImpl.linear(
-                Recipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
-        assertThat(linear.fineTuned(random(1, 1))).isEmpty();
+        ModelImpl linear = ModelImpl.of(LinearEngine.of(
+                Recipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]));
+        assertThat(FeatureWeights.of(linear).fineTuned(random(1, 1))).isEmpty();
         assertThatThrownBy(() -> TreeParts.corrected(linear, random(1, 1)))
                 .hasMessageContaining("requires trees or a network");
     }

@@ -12,7 +12,6 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
@@ -32,13 +31,13 @@ class LabelRulesTest {
         page.open(TEXT, extractor.tokenizer());
         FeatureBuffer features = new FeatureBuffer();
         extractor.extract(page, 0, features);
-        return ModelImpl.linear(
+        return ModelImpl.of(LinearEngine.of(
                 recipe,
                 List.of("advert", "gossip", "news"),
                 Link.SOFTMAX,
                 new double[] {Math.log(0.3), Math.log(0.3), Math.log(0.4)},
                 new long[] {features.key(0)},
-                new double[] {1, 1, 1});
+                new double[] {1, 1, 1}));
     }
 
     private static Verdict afterStoring(Model model) {
@@ -64,39 +63,48 @@ class LabelRulesTest {
     @Test
     void aLabelIsPredictedExactlyFromItsThreshold() {
         double gossip = afterStoring(MODEL).probability("gossip");
-        assertThat(afterStoring(MODEL.withThreshold("gossip", gossip)).label()).isEqualTo("gossip");
-        assertThat(afterStoring(MODEL.withThreshold("gossip", Math.nextUp(gossip)))
+        assertThat(afterStoring(ModelLabels.of(MODEL).withThreshold("gossip", gossip))
+                        .label())
+                .isEqualTo("gossip");
+        assertThat(afterStoring(ModelLabels.of(MODEL).withThreshold("gossip", Math.nextUp(gossip)))
                         .label())
                 .isEqualTo("news");
-        assertThat(afterStoring(MODEL.withThreshold("news", 0.5)).label()).isEqualTo("advert");
+        assertThat(afterStoring(ModelLabels.of(MODEL).withThreshold("news", 0.5))
+                        .label())
+                .isEqualTo("advert");
     }
 
     @Test
     void theMostProbableOfTheLabelsThatReachTheirThresholdsIsPredicted() {
-        Model model = MODEL.withThreshold("advert", 0.01).withThreshold("news", 0.35);
+        Model model = ModelLabels.of(ModelLabels.of(MODEL).withThreshold("advert", 0.01))
+                .withThreshold("news", 0.35);
         assertThat(afterStoring(model).label()).isEqualTo("news");
-        assertThat(ModelSections.parse(ModelSections.bytes(model)).thresholds())
+        assertThat(ModelLabels.of(ModelSections.parse(ModelSections.bytes(model)))
+                        .thresholds())
                 .isEqualTo(Map.of("advert", 0.01, "news", 0.35));
         assertThat(ModelSections.bytes(model.withLabelThresholds(List.of()))).isEqualTo(ModelSections.bytes(MODEL));
     }
 
     @Test
     void theClosestLabelIsPredictedIfAllMissTheirThresholds() {
-        Model model =
-                MODEL.withThreshold("advert", 0.9).withThreshold("gossip", 0.5).withThreshold("news", 0.9);
+        Model model = ModelLabels.of(ModelLabels.of(ModelLabels.of(MODEL).withThreshold("advert", 0.9))
+                        .withThreshold("gossip", 0.5))
+                .withThreshold("news", 0.9);
         assertThat(afterStoring(model).label()).isEqualTo("gossip");
     }
 
     @Test
     void theDropThresholdFollowsThatOfTheLabelToDrop() {
         List<String> advert = List.of("advert");
-        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("advert", 0.2))
+        assertThat(afterStoring(ModelLabels.of(MODEL.withDropLabels(advert)).withThreshold("advert", 0.2))
                         .decision())
                 .isEqualTo(Decision.DROP);
-        assertThat(afterStoring(MODEL.withThreshold("advert", 0.2).withDropLabels(advert))
+        assertThat(afterStoring(ModelLabels.of(MODEL)
+                                .withThreshold("advert", 0.2)
+                                .withDropLabels(advert))
                         .decision())
                 .isEqualTo(Decision.DROP);
-        assertThat(afterStoring(MODEL.withDropLabels(advert).withThreshold("gossip", 0.2))
+        assertThat(afterStoring(ModelLabels.of(MODEL.withDropLabels(advert)).withThreshold("gossip", 0.2))
                         .decision())
                 .isEqualTo(Decision.KEEP);
     }
@@ -117,9 +125,10 @@ class LabelRulesTest {
 
     @Test
     void aThresholdRequiresAKnownLabelAndAProbability() {
-        assertThatThrownBy(() -> MODEL.withThreshold("sport", 0.5))
+        assertThatThrownBy(() -> ModelLabels.of(MODEL).withThreshold("sport", 0.5))
                 .hasMessage("the model has no label 'sport' (its labels: advert, gossip, news)");
-        assertThatThrownBy(() -> MODEL.withThreshold("news", 80)).hasMessage("threshold 80.0 (expected 0 to 1)");
+        assertThatThrownBy(() -> ModelLabels.of(MODEL).withThreshold("news", 80))
+                .hasMessage("threshold 80.0 (expected 0 to 1)");
     }
 
     @Test

@@ -12,7 +12,6 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.Models;
-import org.parasift.classify.internal.model.file.ModelSections;
 
 class ModelOptionsTest {
     private final ModelImpl model = ModelImpl.of(Models.articles()
@@ -23,8 +22,8 @@ class ModelOptionsTest {
     @Test
     void aNewManifestKeepsTheOptionsThatItDoesNotMention() {
         ModelImpl changed = model.withManifest(Map.of("seed", "1"));
-        assertThat(changed.usesMarkup()).isTrue();
-        assertThat(changed.options()).isEqualTo(model.options());
+        assertThat(changed.metadata().options().usesMarkup()).isTrue();
+        assertThat(changed.metadata().options()).isEqualTo(model.metadata().options());
         assertThat(changed.manifest())
                 .containsExactly(
                         entry("markup", "built-in"),
@@ -36,10 +35,12 @@ class ModelOptionsTest {
     @Test
     void aNewManifestSetsTheOptionsThatItMentions() {
         ModelImpl changed = model.withManifest(Map.of("markup", "none", "topicFilter.dropThreshold", "0.60"));
-        assertThat(changed.usesMarkup()).isFalse();
-        assertThat(changed.options().topicPolicy(changed.policy()).drop()).isEqualTo(0.6);
+        assertThat(changed.metadata().options().usesMarkup()).isFalse();
+        assertThat(changed.metadata().options().topicPolicy(changed.policy()).drop())
+                .isEqualTo(0.6);
         assertThat(changed.manifest()).contains(entry("markup", "none"), entry("topicFilter.dropThreshold", "0.60"));
-        assertThat(changed.withBuiltInMarkup().usesMarkup()).isTrue();
+        assertThat(changed.withBuiltInMarkup().metadata().options().usesMarkup())
+                .isTrue();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> model.withManifest(Map.of("topicFilter.dropThreshold", "high")));
     }
@@ -47,12 +48,15 @@ class ModelOptionsTest {
     @Test
     void theTopicFilterKeepsItsFirstThreshold() {
         ModelImpl moved = model.withDropThreshold(0.3);
-        assertThat(moved.options().topicPolicy(moved.policy()).drop()).isEqualTo(0.75);
+        assertThat(moved.metadata().options().topicPolicy(moved.policy()).drop())
+                .isEqualTo(0.75);
     }
 
     @Test
     void aModelFileStoresTheOptions() throws IOException {
         Model read = ModelFile.read(new ByteArrayInputStream(ModelSections.bytes(model)));
-        assertThat(ModelImpl.of(read).options()).isEqualTo(model.options()).isNotEqualTo(ModelOptions.NONE);
+        assertThat(ModelImpl.of(read).metadata().options())
+                .isEqualTo(model.metadata().options())
+                .isNotEqualTo(ModelOptions.NONE);
     }
 }

@@ -18,7 +18,6 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleContext;
-import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;
@@ -33,7 +32,7 @@ class TopicFilterTest {
             They agreed to meet again next month, according to a statement from both sides.
             """;
     private static final ModelImpl MODEL =
-            ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(twoWords());
+            NewsModel.of(ParagraphClassifier.builtIn().model()).withTopic(twoWords());
 
     private final ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(MODEL));
 
@@ -113,11 +112,12 @@ class TopicFilterTest {
 
     @Test
     void theModelFileKeepsThresholdAndFilter() {
-        byte[] bytes = ModelSections.bytes(MODEL.withSubjectThreshold(0.3).anySubject());
+        byte[] bytes =
+                ModelSections.bytes(NewsModel.withTopicThreshold(MODEL, 0.3).anySubject());
         Model read = ModelSections.parse(bytes);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(12);
         assertThat(read.judgesSubject()).isFalse();
-        assertThat(ModelImpl.of(read).topicModel().orElseThrow().threshold()).isEqualTo(0.3);
+        assertThat(NewsModel.topicOf(read).orElseThrow().threshold()).isEqualTo(0.3);
         assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
     }
 }

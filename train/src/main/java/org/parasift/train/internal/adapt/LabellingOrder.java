@@ -68,7 +68,7 @@ public final class LabellingOrder {
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
-        Extractor extractor = ModelImpl.of(classifier.model()).pipeline().extractor();
+        Extractor extractor = ModelImpl.of(classifier.model()).engine().extractor();
         AnalyzedPage page = new AnalyzedPage();
         FeatureBuffer words = new FeatureBuffer();
         for (int a = 0; a < articles.size(); a++) {

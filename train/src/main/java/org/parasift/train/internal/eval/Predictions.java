@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -12,7 +13,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
@@ -54,13 +55,14 @@ public final class Predictions {
 
     /** The score for an off-topic paragraph raises its probability, but no threshold applies to that score. */
     private static List<Prediction> withRemovalProbabilities(Model model, List<Prediction> predictions) {
-        ModelImpl own = ModelImpl.of(model);
-        if (!own.engine().networkParts().hasOffTopic()) {
+        Optional<NetworkModel> network =
+                NetworkModel.find(model).filter(own -> own.parts().hasOffTopic());
+        if (network.isEmpty()) {
             return predictions;
         }
         Predicate<Prediction> isReviewed = row -> row.decision(model.labels(), model.policy()) == Decision.REVIEW;
         Iterator<Prediction> rescored = Prediction.of(
-                        ParagraphClassifier.of(own.withNetworkParts(NetworkParts::withoutOffTopic)),
+                        ParagraphClassifier.of(network.get().withParts(NetworkParts::withoutOffTopic)),
                         model.labels(),
                         examples(predictions.stream().filter(isReviewed).toList()))
                 .iterator();

@@ -2,7 +2,7 @@ package org.parasift.train.internal.eval;
 
 import java.util.List;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.train.internal.metrics.Baselines;
 
 /**
@@ -22,7 +22,7 @@ public record RemovalNames(String removed, String kept, boolean isCleaner) {
         return new RemovalNames(
                 dropped.contains(Baselines.SPAM) ? Baselines.SPAM : String.join("+", dropped),
                 others.size() == 1 ? others.getFirst() : "other",
-                ModelImpl.of(model).isCleaner());
+                ModelLabels.of(model).isCleaner());
     }
 
     /** Returns what the model does with a row that reaches the threshold. */

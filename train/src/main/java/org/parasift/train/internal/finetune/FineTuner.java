@@ -75,7 +75,7 @@ public final class FineTuner {
 
     /** Returns whether a model can be fine-tuned, as the built-in model and those derived from it can. */
     public static boolean supports(Model model) {
-        return ModelImpl.of(model).canBeFineTuned() && CleaningLabels.applyTo(model);
+        return ModelImpl.of(model).engine().canBeFineTuned() && CleaningLabels.applyTo(model);
     }
 
     /**
@@ -194,7 +194,7 @@ public final class FineTuner {
         // Labelled story can reverse what a table has taught.
         List<String> story =
                 TuningSteps.texts(teaching.stream().flatMap(List::stream).toList(), false);
-        model = ModelImpl.of(corrected.model()).withTaughtSpam(List.of(), story);
+        model = TuningSteps.withTaughtSpam(corrected.model(), List.of(), story);
         UnrelatedFit.Reader reader =
                 purpose instanceof Purpose.Fold ? steps.fromBase(corrected) : UnrelatedFit.Reader.of(model);
         Consumer<Example> leftOut = purpose instanceof Purpose.Storage storage ? storage.leftOut : row -> {};

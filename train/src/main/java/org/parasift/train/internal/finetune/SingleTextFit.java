@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.finetune.SingleTexts.Row;
@@ -80,24 +80,24 @@ final class SingleTextFit {
      * @param start the model that has scored the texts
      * @param split holds out each text of the table
      */
-    SingleTextFit(Model start, SingleTexts texts, Split split, long seed) {
+    SingleTextFit(NetworkModel start, SingleTexts texts, Split split, long seed) {
         List<Row> rows = texts.rows();
         double rarer = Math.min(distinctTexts(texts, true), distinctTexts(texts, false));
 
-        boolean hasRegression = ModelImpl.of(start).singleTexts().isPresent();
+        boolean hasRegression = start.singleTexts().isPresent();
         this.texts = texts;
         this.trust = hasRegression ? 0 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * rarer);
         this.calibrated = hasRegression ? 0 : rarer / (rarer + ROWS_TO_CALIBRATE);
         this.columns = new SingleTextColumns(
                 rows.stream().map(Row::features).toList(),
                 texts.storable(),
-                ModelImpl.of(start).network().orElseThrow().vectors().size());
+                start.network().vectors().size());
         this.matrix = matrix(rows, columns);
         this.foldOfRow = foldOfRow(rows, split);
 
         float[][] weights = new float[1 + split.folds()][];
         SvmProblem problem = SvmProblem.ofLabels(SVM, matrix, foldOfRow, split.folds(), seed)
-                .withOffsets(offsets(rows, hasRegression ? 1 : trust, SingleTexts.dropLogOdds(start)));
+                .withOffsets(offsets(rows, hasRegression ? 1 : trust, SingleTexts.dropLogOdds(start.model())));
         this.heldOutMargins = SvmSolver.solve(problem, true, (fold, _, own) -> weights[1 + fold] = own, _ -> {});
         this.solutions = weights;
     }
@@ -149,12 +149,12 @@ final class SingleTextFit {
     }
 
     /** Adds the regression of all rows to a model with the same network. */
-    Model addTo(Model model) {
+    Model addTo(NetworkModel model) {
         return addTo(model, SvmProblem.NO_FOLD);
     }
 
     /** Adds the regression that was fitted without a fold. Its scale comes from the other folds. */
-    Model addTo(Model model, int fold) {
+    Model addTo(NetworkModel model, int fold) {
         Scale scale = calibrated == 0 ? Scale.FIXED : scale(fold);
         float[] solution = solutions[1 + fold];
         double[] weights = IntStream.range(0, solution.length)
@@ -166,7 +166,7 @@ final class SingleTextFit {
                 columns.subwords(weights),
                 texts.maxLength(),
                 texts.knowsOtherLanguages());
-        return ModelImpl.of(model).withNetworkParts(parts -> parts.plus(regression));
+        return model.withParts(parts -> parts.plus(regression));
     }
 
     /** Converts margins to log-odds. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.singletext.SingleTextModel;
 import org.parasift.classify.internal.parts.singletext.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.singletext.SingleTextRow;
@@ -50,13 +50,14 @@ record SingleTexts(List<Row> rows, int maxLength) {
     }
 
     /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
-    static SingleTexts of(Model start, List<Example> texts) {
+    static SingleTexts of(NetworkModel start, List<Example> texts) {
         int maxLength = maxLength(texts);
-        int dimensions = ModelImpl.of(start).network().orElseThrow().vectors().size();
-        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(start.withTemplates(SiteTemplates.NONE))
-                .withNetworkParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength))));
-        boolean hasRegression = ModelImpl.of(start).singleTexts().isPresent();
-        double threshold = dropLogOdds(start);
+        int dimensions = start.network().vectors().size();
+        ArticleClassifier classifier = ArticleClassifier.of(
+                start.withParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength)))
+                        .withTemplates(SiteTemplates.NONE));
+        boolean hasRegression = start.singleTexts().isPresent();
+        double threshold = dropLogOdds(start.model());
         List<Row> rows = Stream.of(Source.values())
                 .flatMap(source -> scored(classifier, textsOf(source, texts), source, hasRegression).stream())
                 .filter(row -> row.source != Source.SPAM_ANCHORS || row.startingLogOdds >= threshold)

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -60,7 +60,7 @@ public final class TableTuner {
         this.articles = new TableArticles(teaching, seed);
         this.singleTexts = texts.isEmpty() || !TuningSteps.hasNetwork(steps.base)
                 ? Optional.empty()
-                : Optional.of(SingleTexts.of(start(texts.size()), texts));
+                : Optional.of(SingleTexts.of(network(), texts));
     }
 
     /** Fits the model for storage, and reports each row that {@code FineTuner.LEFT_OUT} counts. The corpus is this table. */
@@ -88,7 +88,7 @@ public final class TableTuner {
             // Whole articles change the topic filter, and so the scores that the regression reads.
             return correctsTopic || regressions.isEmpty()
                     ? fit(split.train(fold))
-                    : steps.labels.named(regressions.get().addTo(start(texts.size()), fold));
+                    : steps.labels.named(regressions.get().addTo(network(), fold));
         }
 
         /** Fits the model for storage, like {@link TableTuner#fit(Corpus, Consumer)}. */
@@ -109,8 +109,10 @@ public final class TableTuner {
                     correction().leftOut(paragraphs),
                     UnrelatedFit.STORY_FLOOR_OF_TABLE,
                     leftOut);
-            model = ModelImpl.of(steps.forPages(model, articles.rows()))
-                    .withTaughtSpam(TuningSteps.texts(teaching, true), TuningSteps.texts(teaching, false));
+            model = TuningSteps.withTaughtSpam(
+                    steps.forPages(model, articles.rows()),
+                    TuningSteps.texts(teaching, true),
+                    TuningSteps.texts(teaching, false));
             model = withSingleTexts(model, regressions);
         }
         return steps.stored(WordRanking.addTo(model, teaching), corpus);
@@ -136,7 +138,7 @@ public final class TableTuner {
     }
 
     private Optional<SingleTextFit> singleTextFit(Supplier<Split> split) {
-        return singleTexts.map(scored -> new SingleTextFit(start(texts.size()), scored, split.get(), seed));
+        return singleTexts.map(scored -> new SingleTextFit(network(), scored, split.get(), seed));
     }
 
     /** Scores the texts inside their synthetic articles. */
@@ -163,7 +165,12 @@ public final class TableTuner {
         return steps.correctionOfTexts(articles::text);
     }
 
+    /** Returns the model that scores the single texts. */
+    private NetworkModel network() {
+        return NetworkModel.of(start(texts.size()));
+    }
+
     private static Model withSingleTexts(Model model, Optional<SingleTextFit> regressions) {
-        return regressions.map(fit -> fit.addTo(model)).orElse(model);
+        return regressions.map(fit -> fit.addTo(NetworkModel.of(model))).orElse(model);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.topic.TopicCorrection.Example;
@@ -69,11 +70,11 @@ final class TopicCorrectionFit {
 
     TopicCorrectionFit(ModelImpl base) {
         this.earlier = TopicSetting.correction(base);
-        this.threshold = base.topicModel().map(TopicModel::threshold).orElse(0.0);
+        this.threshold = NewsModel.topicOf(base).map(TopicModel::threshold).orElse(0.0);
         this.thresholdLogit = Math.clamp(StrictMath.log(threshold / (1 - threshold)), -LIMIT, LIMIT);
-        this.review = base.topicModel().map(TopicModel::review).orElse(0.0);
+        this.review = NewsModel.topicOf(base).map(TopicModel::review).orElse(0.0);
         // The log-odds of a user's own topic have another scale, on which a shift could lose many articles.
-        boolean isBuiltIn = base.topicModel()
+        boolean isBuiltIn = NewsModel.topicOf(base)
                         .filter(topic -> topic.name().equals("geopolitics"))
                         .isPresent()
                 && base.manifest().keySet().stream().noneMatch(key -> key.endsWith("topic.name"));

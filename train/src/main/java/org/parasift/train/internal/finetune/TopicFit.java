@@ -13,6 +13,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -68,7 +69,8 @@ final class TopicFit {
         boolean turnsOff = isMost(onOtherTopics, relevant) && onOtherTopics >= wronglyKept;
         Result result = turnsOff
                 ? turnedOff(onOtherTopics + " of your " + relevant + " relevant articles")
-                : new Result(base.withTopicCorrection(correction.of(examples)), describe(articles, earlier));
+                : new Result(
+                        NewsModel.of(base).withTopicCorrection(correction.of(examples)), describe(articles, earlier));
         if (!crossValidates) {
             return result;
         }
@@ -100,7 +102,7 @@ final class TopicFit {
     }
 
     private Result turnedOff(String which) {
-        String topic = base.topicModel().map(TopicModel::name).orElse("its topic");
+        String topic = NewsModel.topicOf(base).map(TopicModel::name).orElse("its topic");
         return new Result(
                 base.anySubject(),
                 "filter turned off, because " + which + " are not about " + topic + "; the model keeps every topic");

@@ -3,6 +3,7 @@ package org.parasift.train.internal.finetune;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,7 +14,10 @@ import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -57,7 +61,7 @@ final class TuningSteps {
         this.topicLabels = new TopicLabels(classifier);
         this.topicFit = new TopicFit(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
-        this.penalty = new WordPenalty(base.pipeline().extractor());
+        this.penalty = new WordPenalty(base.engine().extractor());
     }
 
     static List<TrainingRow> trainingRows(
@@ -94,8 +98,8 @@ final class TuningSteps {
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(model.policy().drop());
         ModelImpl own = ModelImpl.of(model);
-        return (own.usesMarkup() ? own : own.withBuiltInMarkup())
-                .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
+        return NetworkModel.of(own.metadata().options().usesMarkup() ? own : own.withBuiltInMarkup())
+                .withParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
     }
 
     static List<String> texts(List<Example> rows, boolean ofSpam) {
@@ -105,17 +109,24 @@ final class TuningSteps {
                 .toList();
     }
 
+    /** Teaches a network the rows of a table; see {@link NetworkModel#withTaughtSpam}. Any other model stays as it is. */
+    static Model withTaughtSpam(Model model, List<String> spam, List<String> story) {
+        return NetworkModel.find(model)
+                .<Model>map(network -> network.withTaughtSpam(spam, story))
+                .orElse(model);
+    }
+
     static boolean hasNetwork(Model model) {
-        return ModelImpl.of(model).network().isPresent();
+        return NetworkModel.find(model).isPresent();
     }
 
     CorrectionFit correction(int newArticles) {
-        return new CorrectionFit(newArticles, base.calibration(), penalty, row -> row);
+        return new CorrectionFit(newArticles, base.metadata().calibration(), penalty, row -> row);
     }
 
     /** Prepares the correction for synthetic articles. {@code original} gives the single text that a row stands for. */
     CorrectionFit correctionOfTexts(UnaryOperator<Example> original) {
-        return new CorrectionFit(0, base.calibration(), penalty, original);
+        return new CorrectionFit(0, base.metadata().calibration(), penalty, original);
     }
 
     /** A model with a correction, and the fit that it was made from. */
@@ -136,8 +147,10 @@ final class TuningSteps {
             drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
             manifest.put(THRESHOLD, Double.toString(drop));
         }
-        Model tuned =
-                ModelImpl.of(model).fineTuned(fitted.tuning()).orElseThrow().withManifest(manifest);
+        Model tuned = FeatureWeights.of(model)
+                .fineTuned(fitted.tuning())
+                .orElseThrow()
+                .withManifest(manifest);
         return new Corrected(drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop), fit, fitted);
     }
 
@@ -170,8 +183,9 @@ final class TuningSteps {
             Consumer<Example> leftOut) {
         Model tuned = model;
         List<Example> unused = uncorrected;
-        if (ModelImpl.of(model).removesUnrelated()) {
-            UnrelatedFit fit = new UnrelatedFit(model, articles, reader, storyFloor);
+        Optional<NetworkModel> network = NetworkModel.find(model).filter(NetworkModel::removesUnrelated);
+        if (network.isPresent()) {
+            UnrelatedFit fit = new UnrelatedFit(network.get(), articles, reader, storyFloor);
             tuned = fit.fit();
             unused = uncorrected.stream().filter(fit::leavesOut).toList();
         }
@@ -205,8 +219,8 @@ final class TuningSteps {
         Sketches added = Sketches.of(corpus.standalone() ? List.of() : corpus.articles());
         manifest.put(TrainedOn.SKETCHES, known.plus(added).toString());
 
-        manifest.put("recipe", base.recipe().toString());
+        manifest.put("recipe", base.engine().recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
-        return labels.named(ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN));
+        return labels.named(SelfChecks.record(model.withManifest(manifest), Fitter.GOLDEN));
     }
 }

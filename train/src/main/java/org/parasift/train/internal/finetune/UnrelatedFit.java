@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
@@ -70,7 +70,7 @@ final class UnrelatedFit {
     private static final int OFFSET = 0;
     private static final int FIRST_DIMENSION = 1;
 
-    private final Model model;
+    private final NetworkModel model;
     private final double threshold;
     private final double storyFloor;
     private final List<Row> rows = new ArrayList<>();
@@ -95,11 +95,11 @@ final class UnrelatedFit {
     }
 
     /** Reads the labelled rows of each article, for a model that has the pass. */
-    UnrelatedFit(Model model, List<List<Example>> articles, Reader reader, double storyFloor) {
+    UnrelatedFit(NetworkModel model, List<List<Example>> articles, Reader reader, double storyFloor) {
         this.storyFloor = storyFloor;
         this.model = model;
-        this.threshold =
-                StrictMath.log(model.policy().drop() / (1 - model.policy().drop()));
+        double drop = model.model().policy().drop();
+        this.threshold = StrictMath.log(drop / (1 - drop));
         articles.parallelStream()
                 .map(labels -> rows(reader.read(labels), labels))
                 .toList()
@@ -154,9 +154,9 @@ final class UnrelatedFit {
     Model fit() {
         if (Double.isInfinite(threshold)
                 || rows.stream().allMatch(row -> row.isSpam == (row.paragraph.logOdds() >= threshold))) {
-            return model;
+            return model.model();
         }
-        SubwordVectors vectors = ModelImpl.of(model).network().orElseThrow().vectors();
+        SubwordVectors vectors = model.network().vectors();
         Problem problem = new Problem(vectors.size());
         int clearStory = 0;
         for (Row row : rows) {
@@ -169,7 +169,7 @@ final class UnrelatedFit {
         }
         features(StorySample.PARAGRAPHS, vectors).forEach(story -> problem.add(false, storyFloor - threshold, story));
         features(SpamAnchors.SAMPLE, vectors).forEach(spam -> problem.add(true, SAMPLE_SPAM, spam));
-        return ModelImpl.of(model).withNetworkParts(parts -> parts.plus(problem.solve()));
+        return model.withParts(parts -> parts.plus(problem.solve()));
     }
 
     private static List<TuningFeatures> features(List<String> paragraphs, SubwordVectors vectors) {

@@ -19,7 +19,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.ArticleScoring;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.words.ContrastWeights;
 import org.parasift.classify.internal.parts.words.KeyWeights;
@@ -69,16 +71,18 @@ public final class WordRanking {
         if (examples.stream().map(Example::label).distinct().count() < 2) {
             return own;
         }
-        if (own.isNews()) {
+        if (NewsModel.find(own).isPresent()) {
             ArticleClassifier classifier = ArticleClassifier.of(own).anyTopic();
-            return own.withStrongestTerms(rank(examples, labelsOfRow, labels, rows -> explain(rows, classifier)));
+            return FeatureWeights.of(own)
+                    .withStrongestTerms(rank(examples, labelsOfRow, labels, rows -> explain(rows, classifier)));
         }
         if (own.engine().featureWeights().isEmpty()) {
             return own;
         }
         KeyWeights weights = new ContrastWeights(own.engine().featureWeights().get());
-        Extractor extractor = own.pipeline().extractor();
-        return own.withStrongestTerms(rank(examples, labelsOfRow, labels, rows -> explain(rows, extractor, weights)));
+        Extractor extractor = own.engine().extractor();
+        return FeatureWeights.of(own)
+                .withStrongestTerms(rank(examples, labelsOfRow, labels, rows -> explain(rows, extractor, weights)));
     }
 
     /** Adds the ranking to a multi-label model of a corpus. */

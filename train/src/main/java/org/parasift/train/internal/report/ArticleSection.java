@@ -13,7 +13,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
@@ -46,7 +46,7 @@ record ArticleSection(ReportData report, RowIds ids) {
 
     /** Returns whether the model cleans, and the labels include the one that it drops. */
     private boolean decides() {
-        return ModelImpl.of(report.model()).isCleaner()
+        return ModelLabels.of(report.model()).isCleaner()
                 && report.labels().contains(report.model().policy().dropLabel());
     }
 

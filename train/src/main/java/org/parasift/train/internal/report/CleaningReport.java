@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
 import org.parasift.classify.Template;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.internal.html.Html;
@@ -110,7 +110,7 @@ public final class CleaningReport {
 
     /** Returns the values of the page with its controls. */
     private View interactiveView(Model model, RerunCommand command) {
-        Optional<TopicModel> filter = ModelImpl.of(model).topicModel().filter(any -> model.judgesSubject());
+        Optional<TopicModel> filter = NewsModel.topicOf(model).filter(any -> model.judgesSubject());
         View view = view().and("rerun", true)
                 .and("hasFilter", filter.isPresent())
                 .and("correctsDoubts", !doubts.isEmpty())

@@ -2,6 +2,8 @@ package org.parasift.train.internal.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -12,12 +14,14 @@ record FeatureSection(ReportData report) {
 
     View view() {
         ModelImpl model = ModelImpl.of(report.model());
-        if (model.trees().isPresent() && !report.findings().influences(1).isEmpty()) {
+        if (ModelDescription.trees(model.engine()).isPresent()
+                && !report.findings().influences(1).isEmpty()) {
             return influences();
         }
         List<View> labels = new ArrayList<>();
         for (String label : report.labels()) {
-            List<Term> terms = model.labels().contains(label) ? model.strongestTerms(label) : List.of();
+            List<Term> terms =
+                    model.labels().contains(label) ? FeatureWeights.of(model).strongestTerms(label) : List.of();
             if (!terms.isEmpty()) {
                 labels.add(View.of("label", label).and("bars", bars(terms)));
             }

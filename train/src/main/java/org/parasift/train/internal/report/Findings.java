@@ -16,6 +16,7 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -86,7 +87,7 @@ public final class Findings {
             }
         }
         for (int i = 0;
-                ModelImpl.of(model).trees().isPresent() && i < fold.size();
+                ModelDescription.trees(ModelImpl.of(model).engine()).isPresent() && i < fold.size();
                 i += Math.max(1, fold.size() / SAMPLE)) {
             Example row = fold.get(i).example();
             addInfluences(classifier.score(row.input()).explanation(row.paragraph()));

@@ -3,7 +3,7 @@ package org.parasift.train.internal.report;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -42,7 +42,7 @@ interface ReportData {
 
     /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
     static boolean scoresLabels(Model model, Optional<Split> split) {
-        if (!ModelImpl.of(model).isCleaner()) {
+        if (!ModelLabels.of(model).isCleaner()) {
             return true;
         }
         return split.isPresent()
@@ -61,7 +61,7 @@ interface ReportData {
 
     /** Counts what cleaning does with the rows, if the model removes one of two labels. */
     default Optional<Decisions> removals() {
-        return ModelImpl.of(model()).isCleaner()
+        return ModelLabels.of(model()).isCleaner()
                 ? Decisions.of(labels(), predictions(), model().policy())
                 : Optional.empty();
     }

@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -136,7 +139,8 @@ public record LinearTraining(
         if (options.maxFeatures() > 0) {
             manifest.put("compact", Integer.toString(options.maxFeatures()));
         }
-        Model model = onAll.join().with(chosen.calibration()).withGolden(Fitter.GOLDEN);
+        Model model =
+                SelfChecks.record(ModelLabels.of(onAll.join()).withCalibration(chosen.calibration()), Fitter.GOLDEN);
         manifest.putAll(svm.map(SvmFolds::manifest).orElseGet(() -> rows.provenance(trainer)));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
         ScoredModel scored = new ScoredModel(split, evaluation, model, warnings(tried.size()));
@@ -180,7 +184,7 @@ public record LinearTraining(
     }
 
     private static Model compact(Model model, TrainingOptions options) {
-        return options.maxFeatures() > 0 ? ModelImpl.of(model).compact(options.maxFeatures()) : model;
+        return options.maxFeatures() > 0 ? FeatureWeights.of(model).compact(options.maxFeatures()) : model;
     }
 
     /** The scaling of an SVM is its calibration, unless the user asks for a further one, or compacting changes the scores. */

@@ -9,7 +9,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -46,7 +46,7 @@ public final class TopicTrial {
                 articles.rows().stream()
                         .map(row -> row.label().equals(ON_TOPIC))
                         .toList(),
-                ModelImpl.of(model).topicModel().filter(_ -> model.judgesSubject()).stream()
+                NewsModel.topicOf(model).filter(_ -> model.judgesSubject()).stream()
                         .mapToDouble(TopicModel::threshold)
                         .findFirst(),
                 false,

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.internal.sparse.IdfTable;
@@ -25,7 +25,7 @@ public final class MainLanguage {
     /** Returns the most frequent language, or {@link LanguageDetector#UNKNOWN} if that of nearly all examples is unknown. */
     public static String of(List<TopicArticle> articles, Model news) {
         ParagraphClassifier classifier =
-                ParagraphClassifier.of(ModelImpl.of(news).withNewsTopic(ENGLISH_ONLY));
+                ParagraphClassifier.of(NewsModel.of(news).withTopic(ENGLISH_ONLY));
         Map<String, Long> counts = articles.stream()
                 .map(article -> language(classifier, article.title() + "\n" + article.text()))
                 .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));

@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.Engine;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -46,7 +47,7 @@ public record CleaningLabels(LabelNames names) {
 
     /** Returns the names that a model has for the standard labels. */
     public static CleaningLabels of(Model model) {
-        return new CleaningLabels(ModelImpl.of(model).labelNames());
+        return new CleaningLabels(ModelImpl.of(model).metadata().labelNames());
     }
 
     /** Returns whether the story's label allows the topic filter. */
@@ -79,7 +80,7 @@ public record CleaningLabels(LabelNames names) {
 
     /** Gives these names to a model that has the standard labels, under any names. */
     public Model named(Model model) {
-        return ModelImpl.of(model).withLabelNames(names);
+        return ModelLabels.of(model).withNames(names);
     }
 
     public Prediction named(Prediction row) {

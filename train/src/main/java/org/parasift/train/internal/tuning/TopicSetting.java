@@ -3,7 +3,7 @@ package org.parasift.train.internal.tuning;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicFilter;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
@@ -29,11 +29,11 @@ public final class TopicSetting {
     public static Model correctedLike(Model tuned, Model base) {
         return correction(tuned).equals(correction(base))
                 ? base
-                : ModelImpl.of(base).withTopicCorrection(correction(tuned));
+                : NewsModel.of(base).withTopicCorrection(correction(tuned));
     }
 
     public static TopicCorrection correction(Model model) {
-        return ModelImpl.of(model).topicModel().map(TopicModel::correction).orElse(TopicCorrection.NONE);
+        return NewsModel.topicOf(model).map(TopicModel::correction).orElse(TopicCorrection.NONE);
     }
 
     /** Turns the filter of a fold on or off like that of the model of all folds, whose correction it must not see. */
@@ -41,7 +41,7 @@ public final class TopicSetting {
         if (!all.judgesSubject() || fold.judgesSubject()) {
             return all.judgesSubject() ? fold : fold.anySubject();
         }
-        TopicFilter enabled = new TopicFilter(ModelImpl.of(fold).topicModel().orElseThrow(), true);
-        return ModelImpl.of(fold).withNewsParts(parts -> parts.withTopic(enabled));
+        TopicFilter enabled = new TopicFilter(NewsModel.topicOf(fold).orElseThrow(), true);
+        return NewsModel.of(fold).withParts(parts -> parts.withTopic(enabled));
     }
 }

@@ -20,6 +20,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
@@ -117,7 +118,7 @@ class AdaptationTest {
     @Test
     void unlabelledArticlesSupplyTemplatesButNoWeights() {
         Adaptation adapted = adapt(model(), WITH_FOOTER, Corpus.EMPTY, 1);
-        assertThat(ModelImpl.of(adapted.model()).fineTuning()).isEmpty();
+        assertThat(ModelImpl.of(adapted.model()).engine().fineTuning()).isEmpty();
         assertThat(adapted.recurring()).isEqualTo(20);
         assertThat(decisions(adapted.model(), WITH_FOOTER.get(0))).containsExactly(Decision.KEEP, Decision.DROP);
     }
@@ -185,8 +186,8 @@ class AdaptationTest {
 
     @Test
     void aLinearModelCannotBeAdapted() {
-        Model linear = ModelImpl.linear(
-                Recipe.texts(), List.of("on-topic", "spam"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+        Model linear = ModelImpl.of(LinearEngine.of(
+                Recipe.texts(), List.of("on-topic", "spam"), Link.SOFTMAX, new double[2], new long[0], new double[0]));
         assertThatThrownBy(() -> adapt(linear, SITE, Corpus.EMPTY, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("requires a network");

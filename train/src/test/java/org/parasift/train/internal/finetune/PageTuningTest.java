@@ -15,7 +15,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
@@ -81,20 +83,20 @@ class PageTuningTest {
 
     @Test
     void correctionOfAnEarlierReleaseLeavesTheMarkupModelAlone() {
-        ModelImpl earlier = ModelImpl.of(ParagraphClassifier.builtIn().model())
-                .keepUnrelated()
-                .fineTuned(ModelImpl.of(taught).fineTuning().orElseThrow())
+        ModelImpl earlier = FeatureWeights.of(
+                        ModelImpl.of(ParagraphClassifier.builtIn().model()).keepUnrelated())
+                .fineTuned(ModelImpl.of(taught).engine().fineTuning().orElseThrow())
                 .orElseThrow();
 
-        assertThat(earlier.usesMarkup()).isFalse();
+        assertThat(earlier.metadata().options().usesMarkup()).isFalse();
         assertThat(kept(earlier.withBuiltInMarkup(), NOTICE)).contains(NOTICE).doesNotContain(CREDIT);
     }
 
     @Test
     void onlyTheUsersThresholdAppliesToMarkup() {
         Model byUser = taught.withDropThreshold(1);
-        Model byFineTuning = ModelImpl.of(byUser)
-                .withNetworkParts(parts -> parts.plus(PageTuning.of(List.of(), List.of(), OptionalDouble.of(1))));
+        Model byFineTuning = NetworkModel.of(byUser)
+                .withParts(parts -> parts.plus(PageTuning.of(List.of(), List.of(), OptionalDouble.of(1))));
 
         assertThat(kept(byUser, NOTICE)).contains(COMMENT);
         assertThat(kept(byFineTuning, NOTICE)).doesNotContain(COMMENT);

@@ -30,6 +30,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -139,7 +140,7 @@ class SingleTextFitTest {
         Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fitTexts(rows);
 
         Map<Long, String> names = ModelImpl.of(model)
-                .pipeline()
+                .engine()
                 .extractor()
                 .names(rows.getFirst().text())
                 .byKey();
@@ -152,10 +153,10 @@ class SingleTextFitTest {
     @Test
     void anchorsDoNotMakeAUsersRarePairCommon() {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        SingleTexts none = SingleTexts.of(builtIn, List.of(Example.ofText("1", FORECAST, "spam", "")));
+        SingleTexts none = SingleTexts.of(NetworkModel.of(builtIn), List.of(Example.ofText("1", FORECAST, "spam", "")));
         String anchor = none.rows().getLast().text().text();
         SingleTexts two = SingleTexts.of(
-                builtIn,
+                NetworkModel.of(builtIn),
                 List.of(
                         Example.ofText("1", anchor + " 1", "spam", ""),
                         Example.ofText("2", anchor + " 2", "spam", "")));
@@ -167,7 +168,10 @@ class SingleTextFitTest {
     }
 
     private static List<Long> wordsOfSingleTexts(Model model) {
-        LinearWeights words = ModelImpl.of(model).singleTexts().orElseThrow().words();
+        LinearWeights words = NetworkModel.find(model)
+                .flatMap(NetworkModel::singleTexts)
+                .orElseThrow()
+                .words();
         return IntStream.range(0, words.rows()).mapToObj(words::key).toList();
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
@@ -51,8 +52,10 @@ class KeyNamingTest {
 
     private static Map<Long, String> names(Model model, List<Example> rows) {
         ModelImpl own = ModelImpl.of(model);
-        Set<Long> keys = IntStream.range(0, own.size()).mapToObj(own::key).collect(Collectors.toSet());
-        return KeyNaming.names(own.recipe(), keys, rows);
+        Set<Long> keys = IntStream.range(0, FeatureWeights.of(own).size())
+                .mapToObj(FeatureWeights.of(own)::key)
+                .collect(Collectors.toSet());
+        return KeyNaming.names(own.engine().recipe(), keys, rows);
     }
 
     private static Example row(String text) {

@@ -82,7 +82,7 @@ class WordRankingTest {
     /** Adds the terms before any of them has taken up the rest of the score. */
     private static double unroundedScore(ModelImpl model, String text, int label) {
         LinearWeights weights = model.engine().featureWeights().orElseThrow();
-        Extractor extractor = model.pipeline().extractor();
+        Extractor extractor = model.engine().extractor();
         AnalyzedPage page = new AnalyzedPage();
         page.open(text, extractor.tokenizer());
         double score = weights.bias(label);

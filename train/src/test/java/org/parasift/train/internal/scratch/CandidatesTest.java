@@ -62,7 +62,7 @@ class CandidatesTest {
                 Runs.train(Runs.read(Files.writeString(folder.resolve("ids.csv"), table)), options, Progress.NONE);
 
         assertThat(result.split().groups()).isEqualTo(10);
-        assertThat(ModelImpl.of(result.model()).recipe().readsLayout()).isFalse();
+        assertThat(ModelImpl.of(result.model()).engine().recipe().readsLayout()).isFalse();
         assertThat(result.evaluation().scores().accuracy()).isGreaterThan(trainer.isEmpty() ? 0.9 : 0.3);
     }
 

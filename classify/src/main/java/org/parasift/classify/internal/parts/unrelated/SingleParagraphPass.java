@@ -57,10 +57,11 @@ public final class SingleParagraphPass implements Pass {
     public SingleParagraphPass(
             TextModelScorer network,
             UnrelatedModel model,
+            NetworkScorer weights,
             LanguageDetector detector,
             DecisionPolicy policy,
             PassSettings settings) {
-        NetworkScorer weights = (NetworkScorer) network.model().scorer();
+
         this.policy = policy;
         this.settings = settings;
         this.hasFloor =

@@ -3,7 +3,8 @@ package org.parasift.classify.internal.parts.unrelated;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.internal.format.ModelReader;
+import java.util.stream.Stream;
+import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.page.AnalyzedPage;
@@ -114,28 +115,58 @@ public record UnrelatedModel(
                 insertedStory);
     }
 
-    /** Writes everything but the optional parts, which have their own sections. */
-    public void write(ModelWriter to) throws IOException {
-        content.write(to);
-        english.write(to);
-        to.writeTexts(languages);
+    /** Returns the oldest format version that has all of this model's sections. */
+    public int formatVersion() {
+        if (taughtRows().isPresent() || insertedStory.isPresent()) {
+            return 12;
+        }
+        if (offTopic.isPresent()) {
+            return 11;
+        }
+        if (wording.isPresent()) {
+            return 10;
+        }
+        return otherLanguages.isPresent() ? 9 : 8;
     }
 
-    public static UnrelatedModel read(
-            ModelReader from,
-            Optional<Regressions> otherLanguages,
-            Optional<UnrelatedTuning> tuning,
-            Optional<WordingModel> wording,
-            Optional<OffTopicModel> offTopic,
-            Optional<Regression> insertedStory) {
-        return new UnrelatedModel(
-                ContentWeights.read(from),
-                Regressions.read(from),
-                otherLanguages,
-                from.readTexts("languages"),
-                tuning,
-                wording,
-                offTopic,
-                insertedStory);
+    private Optional<TaughtSpam> taughtRows() {
+        return wording.map(WordingModel::taught).filter(TaughtSpam::hasRows);
+    }
+
+    /** Writes the model's sections. */
+    public void write(ModelWriter out) throws IOException {
+        out.section("UNRL", to -> {
+            content.write(to);
+            english.write(to);
+            to.writeTexts(languages);
+        });
+        out.optional("UNRT", tuning, UnrelatedTuning::write);
+        out.optional("UNRO", otherLanguages, Regressions::write);
+        out.optional("WORD", wording, WordingModel::write);
+        out.optional("TGHT", taughtRows(), TaughtSpam::write);
+        out.optional("OFFT", offTopic, OffTopicModel::write);
+        out.optional("INSR", insertedStory, Regression::write);
+    }
+
+    /** Reads the model's sections, if the file has any. */
+    public static Optional<UnrelatedModel> read(ModelContainer file) {
+        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD", "OFFT", "INSR").noneMatch(file::has)) {
+            return Optional.empty();
+        }
+        return Optional.of(file.required(
+                "UNRL",
+                from -> new UnrelatedModel(
+                        ContentWeights.read(from),
+                        Regressions.read(from),
+                        file.optional("UNRO", Regressions::read),
+                        from.readTexts("languages"),
+                        file.optional("UNRT", UnrelatedTuning::read),
+                        file.optional("WORD", words -> WordingModel.read(words, readTaughtRows(file))),
+                        file.optional("OFFT", OffTopicModel::read),
+                        file.optional("INSR", Regression::read))));
+    }
+
+    private static TaughtSpam readTaughtRows(ModelContainer file) {
+        return file.optional("TGHT", TaughtSpam::read).orElse(TaughtSpam.NONE);
     }
 }

@@ -10,10 +10,10 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.StoredTrees;
-import org.parasift.classify.TreeParts;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.tree.UsedColumns;
+import org.parasift.classify.internal.model.TreeParts;
 
 class VoiceColumnsTest {
     private static final String STORY = """

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Models;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 
 class CalibrationTest {
     private static final Calibration.Isotonic STEPS =
@@ -65,10 +65,14 @@ class CalibrationTest {
     @Test
     void aModelRefusesTheCalibrationOfOtherLabels() {
         Calibration three = new Calibration.PerLabel(List.of(STEPS, STEPS, STEPS));
-        assertThat(ModelImpl.of(Models.threeLabels()).with(three).calibration()).isEqualTo(three);
-        assertThatThrownBy(() -> ModelImpl.of(Models.articles()).with(three))
+        assertThat(ModelLabels.of(Models.threeLabels())
+                        .withCalibration(three)
+                        .metadata()
+                        .calibration())
+                .isEqualTo(three);
+        assertThatThrownBy(() -> ModelLabels.of(Models.articles()).withCalibration(three))
                 .hasMessageContaining("calibration is for 3 labels");
-        assertThatThrownBy(() -> ModelImpl.of(Models.threeLabels()).with(STEPS))
+        assertThatThrownBy(() -> ModelLabels.of(Models.threeLabels()).withCalibration(STEPS))
                 .hasMessageContaining("calibration is for 2 labels");
         assertThatThrownBy(() -> new Calibration.PerLabel(List.of(STEPS, STEPS)))
                 .hasMessageContaining("2 curves");

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.model.file;
+package org.parasift.classify.internal.model;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,29 +12,21 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.TreeSection;
-import org.parasift.classify.internal.legacy.OldTrees;
+import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.model.BoostedEngine;
-import org.parasift.classify.internal.model.CommonParts;
-import org.parasift.classify.internal.model.Engine;
-import org.parasift.classify.internal.model.LinearEngine;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.ModelMetadata;
-import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.parts.template.TemplateSection;
-import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.features.internal.learned.Knowledge;
 
 /** Reads and writes the file of a text model. It selects the {@link Engine}, which handles its own sections. */
 public final class ModelSections {
-    private static final String[] TAGS = {
-        "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
-        "TOPV", "TOPX", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "WORD", "TGHT", "OFFT", "INSR", "SNGL",
-        "PAGE", "PASS", "OMIT", "TMPL", "CALI", "POLI", "RULE", "THRS", "ALIA", "MANI", "NAME", "STRG", "GOLD"
-    };
+    /** The sections that a file may have, in their order. */
+    public static final List<String> TAGS = List.of(
+            "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW",
+            "TOPC", "TOPV", "TOPX", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "WORD", "TGHT", "OFFT",
+            "INSR", "SNGL", "PAGE", "PASS", "OMIT", "TMPL", "CALI", "POLI", "RULE", "THRS", "ALIA", "MANI", "NAME",
+            "STRG", "GOLD");
 
     private static final int TEMPLATES_VERSION = 5;
 
@@ -49,9 +41,7 @@ public final class ModelSections {
     public static ModelImpl read(ModelReader in) {
         ModelImpl model = readUnverified(in);
         try {
-            Analyzer analyzer = model.pipeline().analyzer();
-            List<String> labels = model.labelNames().reordered(model.labels());
-            model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), labels));
+            SelfChecks.verify(model);
             return model;
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
@@ -64,7 +54,7 @@ public final class ModelSections {
     }
 
     private static ModelImpl readUnverified(ModelReader in) {
-        ModelContainer file = new ModelContainer(in, List.of(TAGS));
+        ModelContainer file = new ModelContainer(in, TAGS);
         try {
             Engine engine = readEngine(file);
             SiteTemplates templates = file.optional("TMPL", TemplateSection::read)
@@ -75,7 +65,7 @@ public final class ModelSections {
             Optional<String> unread = file.firstUnread();
             if (unread.isPresent()) {
                 throw new ModelFormatException("section " + unread.get() + " does not belong in this kind of model ("
-                        + engine.description() + ")");
+                        + ModelDescription.kind(engine) + ")");
             }
             return ModelImpl.of(engine, templates, metadata);
         } catch (IllegalArgumentException e) {
@@ -89,8 +79,7 @@ public final class ModelSections {
             throw new ModelFormatException("expected exactly one of the sections LINR, TREE and NETW");
         }
         if (file.has("NETW")) {
-            NetworkEngine network = NetworkEngine.read(file, common);
-            return file.has("LANG") ? OldTrees.withOtherLanguageTrees(network) : network;
+            return NetworkEngine.read(file, common);
         }
         return file.has("LINR") ? LinearEngine.read(file, common) : readTrees(file, common);
     }
@@ -106,7 +95,13 @@ public final class ModelSections {
                 || !common.knowledge().equals(Knowledge.NONE)
                 || file.has("RUNS")
                 || file.has("CTXT");
-        return isOld ? OldTrees.read(file, linked, first.trees) : new BoostedEngine(linked, first.trees);
+        if (!isOld) {
+            return new BoostedEngine(linked, first.trees);
+        }
+        TreeScorer scorer = TreeScorer.read(file, first.trees);
+        return first.link == Link.EITHER
+                ? new NewsTreeEngine(linked, scorer, NewsParts.read(file))
+                : new LabelTreeEngine(linked, scorer);
     }
 
     /** Writes the whole file of a model. */
@@ -129,7 +124,7 @@ public final class ModelSections {
     public static int version(Model model) {
         ModelImpl own = ModelImpl.of(model);
         int version = Math.max(own.engine().formatVersion(), own.metadata().formatVersion());
-        version = Math.max(version, own.recipe().formatVersion());
+        version = Math.max(version, own.engine().recipe().formatVersion());
         return own.templates().isEmpty() ? version : Math.max(version, TEMPLATES_VERSION);
     }
 
@@ -138,17 +133,6 @@ public final class ModelSections {
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
         }
-        model.metadata().withSelfChecks(currentSelfChecks(model)).write(out);
-    }
-
-    /** Scores the texts of the self-checks again, because the model may have changed since they were recorded. */
-    private static List<SelfCheck> currentSelfChecks(ModelImpl model) {
-        if (model.selfChecks().isEmpty()) {
-            return List.of();
-        }
-        Analyzer analyzer = model.pipeline().analyzer();
-        return model.selfChecks().stream()
-                .map(check -> check.updated(analyzer.selfCheck(check.text())))
-                .toList();
+        model.metadata().withSelfChecks(SelfChecks.current(model)).write(out);
     }
 }

@@ -1,19 +1,14 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.model;
 
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.Model;
 import org.parasift.classify.internal.legacy.ContextScorer;
-import org.parasift.classify.internal.legacy.OldTrees;
 import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.model.CommonParts;
-import org.parasift.classify.internal.model.FineTuning;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.model.NetworkEngine;
-import org.parasift.classify.internal.model.NewsParts;
-import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.parts.network.NetworkSwitches;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.Recipe;
 
@@ -25,7 +20,19 @@ public final class TreeParts {
     public static ModelImpl model(Recipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
         TreeScorer scorer = new TreeScorer(own.ensemble(), Optional.empty(), Optional.empty());
-        return ModelImpl.of(OldTrees.of(new CommonParts(recipe, labels, link, knowledge), scorer, NewsParts.NONE));
+        return ModelImpl.of(engine(new CommonParts(recipe, labels, link, knowledge), scorer, NewsParts.NONE));
+    }
+
+    private static Engine engine(CommonParts common, TreeScorer scorer, NewsParts news) {
+        return common.link() == Link.EITHER
+                ? new NewsTreeEngine(common, scorer, news)
+                : new LabelTreeEngine(common, scorer);
+    }
+
+    /** Gives a network the switches of an earlier release. */
+    public static ModelImpl withSwitches(Model model, NetworkSwitches switches) {
+        ModelImpl own = ModelImpl.of(model);
+        return own.with(((NetworkEngine) own.engine()).with(switches));
     }
 
     public static TreeScorer scorer(Model model) {
@@ -33,7 +40,7 @@ public final class TreeParts {
     }
 
     public static TreeStages stages(Model model) {
-        return ModelImpl.of(model).engine().trees().orElseThrow();
+        return ModelDescription.trees(ModelImpl.of(model).engine()).orElseThrow();
     }
 
     public static ModelImpl smoothed(Model model, RunSmoothing smoothing) {
@@ -49,15 +56,17 @@ public final class TreeParts {
 
     private static ModelImpl with(Model model, TreeScorer scorer) {
         ModelImpl own = ModelImpl.of(model);
-        return own.with(OldTrees.of(own.engine().common(), scorer, own.engine().newsParts()));
+        return own.with(engine(
+                own.engine().common(),
+                scorer,
+                NewsModel.find(own).map(NewsModel::parts).orElse(NewsParts.NONE)));
     }
 
     /** Gives a news model the trees that another has for other languages. */
     public static ModelImpl withOtherLanguages(Model model, Model donor) {
-        ModelImpl own = ModelImpl.of(model)
-                .withNewsParts(parts -> parts.withOtherLanguages(
-                        ModelImpl.of(donor).engine().newsParts().otherLanguages()));
-        return own.engine() instanceof NetworkEngine network ? own.with(OldTrees.withOtherLanguageTrees(network)) : own;
+        return NewsModel.of(model)
+                .withParts(parts ->
+                        parts.withOtherLanguages(NewsModel.of(donor).parts().otherLanguages()));
     }
 
     public static ModelImpl withKnowledge(Model model, Knowledge knowledge) {
@@ -73,6 +82,6 @@ public final class TreeParts {
 
     /** Lists the inputs of a second stage. */
     public static List<String> secondColumns(Model model) {
-        return ContextScorer.names(ModelImpl.of(model).pipeline().extractor().columns());
+        return ContextScorer.names(ModelImpl.of(model).engine().extractor().columns());
     }
 }

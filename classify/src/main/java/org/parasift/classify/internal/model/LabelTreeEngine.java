@@ -1,14 +1,13 @@
-package org.parasift.classify.internal.legacy;
+package org.parasift.classify.internal.model;
 
 import java.io.IOException;
 import java.util.Optional;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.classify.internal.model.CommonParts;
-import org.parasift.classify.internal.model.Engine;
-import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.legacy.TreeScorer;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.score.Scorer;
 
-/** A general text classifier whose trees read learned tables or their context, unlike those of Tribuo. */
+/** An old general text classifier whose trees read learned tables or their context, unlike those of Tribuo. */
 final class LabelTreeEngine extends Engine {
     private final TreeScorer scorer;
 
@@ -18,28 +17,28 @@ final class LabelTreeEngine extends Engine {
     }
 
     @Override
-    protected void writeScorer(ModelWriter out) throws IOException {
+    void writeScorer(ModelWriter out) throws IOException {
         scorer.write(common().link(), out);
     }
 
     @Override
-    protected int kindVersion() {
-        return scorer.formatVersion();
+    public int formatVersion() {
+        return Math.max(super.formatVersion(), scorer.formatVersion());
     }
 
     @Override
-    protected Scorer scorerWithRules() {
+    Scorer scorerWithRules() {
         return scorer.withRules(common().omitted());
     }
 
     @Override
     public Optional<TreeStages> trees() {
-        return Optional.of(scorer.stages());
+        return Optional.of(stages());
     }
 
-    @Override
-    public String description() {
-        return "old tree model";
+    TreeStages stages() {
+        return new TreeStages(
+                new Trees(scorer.trees()), scorer.smoothing(), scorer.second().map(Trees::new));
     }
 
     @Override
@@ -48,7 +47,7 @@ final class LabelTreeEngine extends Engine {
     }
 
     @Override
-    public Engine with(CommonParts other) {
+    Engine with(CommonParts other) {
         return new LabelTreeEngine(other, scorer);
     }
 }

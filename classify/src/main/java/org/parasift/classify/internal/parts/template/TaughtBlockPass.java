@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline;
+package org.parasift.classify.internal.parts.template;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +11,13 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.markup.MarkupScorer;
-import org.parasift.classify.internal.parts.template.PageTuning;
-import org.parasift.classify.internal.parts.template.TemplateKeys;
 import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.text.OneWayHash;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
@@ -29,12 +28,14 @@ import org.parasift.text.Article;
  * Lets a fine-tuned text model overrule the markup model on the blocks that its labels speak about: those that were
  * labelled, and those whose words it has learned. Most pages have none, and are not read as text. Owned by one thread.
  */
-final class TaughtBlockPass implements Pass {
+public final class TaughtBlockPass implements Pass {
 
     /** The log-odds by which a block's words must contradict the markup model. */
     private static final double LEARNED = 2;
 
-    private final CompiledModel model;
+    private final TextModel model;
+    private final DecisionPolicy textPolicy;
+    private final DecisionPolicy markupPolicy;
     private final PageTuning labelled;
     private final Supplier<ArticleAnalyzer> analyzers;
     private final TemplateKeys keys = new TemplateKeys();
@@ -48,8 +49,15 @@ final class TaughtBlockPass implements Pass {
     /** A block whose result the labels contradict, and its line in the text that is read. */
     private record Disputed(Unit unit, int line, boolean isLabelled, double change) {}
 
-    TaughtBlockPass(CompiledModel model, PageTuning labelled, Supplier<ArticleAnalyzer> analyzers) {
+    public TaughtBlockPass(
+            TextModel model,
+            PageTuning labelled,
+            DecisionPolicy textPolicy,
+            DecisionPolicy markupPolicy,
+            Supplier<ArticleAnalyzer> analyzers) {
         this.model = model;
+        this.textPolicy = textPolicy;
+        this.markupPolicy = markupPolicy;
         this.labelled = labelled;
         this.analyzers = analyzers;
     }
@@ -104,7 +112,7 @@ final class TaughtBlockPass implements Pass {
     }
 
     private boolean isKept(Unit unit) {
-        DecisionPolicy policy = unit.prediction.scores().scorer().readsMarkup() ? model.markupPolicy() : model.policy();
+        DecisionPolicy policy = unit.prediction.scores().scorer().readsMarkup() ? markupPolicy : textPolicy;
         return policy.decide(unit.prediction.ownSpamProbability()) != Decision.DROP;
     }
 
@@ -116,9 +124,9 @@ final class TaughtBlockPass implements Pass {
 
     /** Returns what fine-tuning adds to the log-odds for the words of a text. */
     private double change(String text) {
-        for (ScoreAdjustment adjustment : model.text().adjustments()) {
+        for (ScoreAdjustment adjustment : model.adjustments()) {
             if (adjustment instanceof Correction correction) {
-                Extractor extractor = model.text().extractor();
+                Extractor extractor = model.extractor();
                 block.open(text, extractor.tokenizer());
                 extractor.bags(block, 0, words);
                 return correction.change(words);
@@ -137,7 +145,7 @@ final class TaughtBlockPass implements Pass {
         // Comments and teasers read like story anyway, so words count only if they have reversed the text model's
         // result.
         double untaught = Logistic.of(asText.prediction.scores().logOdds() - one.change);
-        boolean isReversed = model.policy().decide(untaught) == Decision.DROP;
+        boolean isReversed = textPolicy.decide(untaught) == Decision.DROP;
         return isKept(asText) && (one.isLabelled || isReversed);
     }
 }
