@@ -15,7 +15,6 @@ import org.parasift.cli.command.ExitCode;
 
 /** With the launchers' options and class cache, the packaged program starts in any heap that it starts in without them. */
 @Tag("slow")
-@Tag("ci")
 class SmallHeapIT {
     @TempDir
     Path folder;
