@@ -20,7 +20,7 @@ class SmallHeapIT {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"-Xmx16m", "-Xmx32m", "-Xmx64m", "-Xmx96m", "-Xmx192m", "-Xmx256m -Xmn250m"})
+    @ValueSource(strings = {"-Xmx16m", "-Xmx32m", "-Xmx64m", "-Xmx96m", "-Xmx192m", "-Xms2m", "-Xmx256m -Xmn254m"})
     void commandsStart(String userOptions) throws Exception {
         assertThat(run(userOptions, "--version").succeeded().err()).isEmpty();
         assertThat(run(userOptions, "train", "--help").succeeded().err()).isEmpty();

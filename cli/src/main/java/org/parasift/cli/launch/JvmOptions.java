@@ -31,8 +31,8 @@ final class JvmOptions {
             // Some libraries use sun.misc.Unsafe, which Java warns about.
             "--sun-misc-unsafe-memory-access=allow");
 
-    /** Java copies the objects of a class cache into the old generation, and does not start if they do not fit. */
-    private static final long ROOM_FOR_CACHE = 16 << 20;
+    /** Java copies the objects of a class cache, 3 MB, into the old generation, and does not start if they do not fit. */
+    static final long ROOM_FOR_CACHE = 8 << 20;
 
     private JvmOptions() {}
 

@@ -39,10 +39,11 @@ record UserOptions(String text, long defaultHeapBytes) {
         return byDefault / DEFAULT_PERCENTAGE * percentage;
     }
 
-    /** Estimates the part of the heap that remains for the old generation. */
+    /** Estimates the room in the old generation when Java starts. */
     long oldGenerationBytes() {
+        long heap = Math.min(heapBytes(), smallest("-Xms", "InitialHeapSize="));
         long young = smallest("-Xmn", "NewSize=");
-        return heapBytes() - (young == UNSET ? heapBytes() / 3 : young);
+        return heap - (young == UNSET ? heap / 3 : young);
     }
 
     boolean choosesCompiler() {

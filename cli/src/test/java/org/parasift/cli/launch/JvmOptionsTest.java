@@ -164,6 +164,13 @@ class JvmOptionsTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Xmx64m, true", "-Xmx4m, false", "-Xms4m, false", "-Xms64m -Xmn64m, false", "-Xms1g -Xmn64m, true"})
+    void theClassCacheNeedsRoomInTheInitialHeap(String options, boolean expected) {
+        assertThat(user(options).oldGenerationBytes() >= JvmOptions.ROOM_FOR_CACHE)
+                .isEqualTo(expected);
+    }
+
     @Test
     void standardInputIsSmallOnlyIfItIsASmallFile() throws Exception {
         assumeTrue(Files.exists(Path.of("/dev/fd")), "needs /dev/stdin");
