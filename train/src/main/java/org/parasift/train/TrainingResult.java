@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
@@ -128,42 +129,45 @@ public final class TrainingResult {
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>(List.of("Method: " + reason()));
-        if (outcome instanceof Outcome.FineTuning compared) {
-            lines.add("Chosen: " + compared.selection().chosen() + ", because "
-                    + compared.selection().reason());
-        }
-        if (outcome instanceof Outcome.MultiLabel multiLabel) {
-            lines.add("Cross-validated scores:");
-            lines.add(multiLabel.scores().toString().stripTrailing());
-        } else if (!(outcome instanceof Outcome.CorrectedFilter)) {
-            lines.add(evaluation().onTrainingData() ? "Scores on training data:" : "Cross-validated scores:");
-            lines.add(scores().toString().stripTrailing());
-        }
-        if (outcome instanceof Outcome.FineTuning || outcome instanceof Outcome.CorrectedFilter) {
-            List<String> topic = TopicSetting.describe(model());
-            if (!topic.isEmpty()) {
-                lines.add("Topic: " + String.join("\n  ", topic));
+        switch (outcome) {
+            case Outcome.FromScratch _, Outcome.Tribuo _ -> lines.add(scoresText());
+            case Outcome.FineTuning tuning -> {
+                lines.add("Chosen: " + tuning.selection().chosen() + ", because "
+                        + tuning.selection().reason());
+                lines.add(scoresText());
+                topicText().ifPresent(lines::add);
             }
+            case Outcome.CorrectedFilter _ -> topicText().ifPresent(lines::add);
+            case Outcome.MultiLabel multiLabel ->
+                lines.add("Cross-validated scores:\n"
+                        + multiLabel.scores().toString().stripTrailing());
         }
         warnings.forEach(warning -> lines.add("Warning: " + warning));
         return String.join("\n", lines);
+    }
+
+    private String scoresText() {
+        String heading = evaluation().onTrainingData() ? "Scores on training data:" : "Cross-validated scores:";
+        return heading + "\n" + scores().toString().stripTrailing();
+    }
+
+    private Optional<String> topicText() {
+        List<String> topic = TopicSetting.describe(model());
+        return topic.isEmpty() ? Optional.empty() : Optional.of("Topic: " + String.join("\n  ", topic));
     }
 
     private <T extends Outcome> T as(Class<T> kind) {
         if (kind.isInstance(outcome)) {
             return kind.cast(outcome);
         }
-        if (outcome instanceof Outcome.CorrectedFilter) {
-            throw new IllegalStateException(
-                    "only the topic filter was corrected (use classifier, and the entries topic.correction.* of the model's manifest)");
-        }
-        if (outcome instanceof Outcome.MultiLabel) {
-            throw new IllegalStateException(
-                    "this is a multi-label model (use multiLabelClassifier and multiLabelScores)");
-        }
-        throw new IllegalStateException(
-                outcome instanceof Outcome.Tribuo
-                        ? "this model is in Tribuo's format (use tribuoModel and scores)"
-                        : "this is a Parasift model with one label per text (use classifier and scores)");
+        String actual = switch (outcome) {
+            case Outcome.SingleLabel _ ->
+                "this is a Parasift model with one label per text (use classifier and scores)";
+            case Outcome.CorrectedFilter _ ->
+                "only the topic filter was corrected (use classifier, and the entries topic.correction.* of the model's manifest)";
+            case Outcome.MultiLabel _ -> "this is a multi-label model (use multiLabelClassifier and multiLabelScores)";
+            case Outcome.Tribuo _ -> "this model is in Tribuo's format (use tribuoModel and scores)";
+        };
+        throw new IllegalStateException(actual);
     }
 }

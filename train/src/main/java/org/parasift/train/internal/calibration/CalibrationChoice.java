@@ -149,7 +149,7 @@ public record CalibrationChoice(
         if (curves.size() < labels.size() - first) {
             return Optional.empty();
         }
-        return Optional.of(labels.size() == 2 ? curves.get(0) : new Calibration.PerLabel(curves));
+        return Optional.of(labels.size() == 2 ? curves.getFirst() : new Calibration.PerLabel(curves));
     }
 
     private static Optional<Calibration.Curve> curve(

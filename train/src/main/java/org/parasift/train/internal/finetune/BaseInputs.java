@@ -33,13 +33,13 @@ final class BaseInputs {
 
     /** Scores the article of some rows, once per instance. */
     Extracted extract(List<Example> article) {
-        Example first = article.get(0);
+        Example first = article.getFirst();
         return cache.computeIfAbsent(Source.of(first), absent -> extractUncached(first));
     }
 
     /** Returns what the pass for unrelated paragraphs reads in the article of some rows, once per instance. */
     List<TunableParagraph> tunable(List<Example> article) {
-        Example first = article.get(0);
+        Example first = article.getFirst();
         return tunable.computeIfAbsent(
                 Source.of(first), absent -> anyTopic.score(first.input()).tunable());
     }

@@ -78,7 +78,7 @@ final class TopicLabels {
     private Optional<Labelled> label(List<Example> rows) {
         boolean isRelevant = isRelevant(rows);
         return isRelevant || isOffTopic(rows)
-                ? Optional.of(new Labelled(rows.get(0).article(), isRelevant, read(rows).evidence))
+                ? Optional.of(new Labelled(rows.getFirst().article(), isRelevant, read(rows).evidence))
                 : Optional.empty();
     }
 
@@ -89,7 +89,8 @@ final class TopicLabels {
         }
         // If the labels cover less than half of the article, the rest can be its story.
         return isRelevant(rows)
-                || 2 * length(rows, row -> true) < rows.get(0).article().text().length();
+                || 2 * length(rows, row -> true)
+                        < rows.getFirst().article().text().length();
     }
 
     /** Keeping a paragraph that the filter spares, such as one in another language, does not contradict it. */
@@ -110,7 +111,7 @@ final class TopicLabels {
 
     /** If only some paragraphs are labelled, the others may be a story. */
     private static boolean isAllSpam(List<Example> rows) {
-        return rows.size() == rows.get(0).article().paragraphs().size()
+        return rows.size() == rows.getFirst().article().paragraphs().size()
                 && rows.stream().allMatch(TrainingRow::isSpam);
     }
 
@@ -123,7 +124,7 @@ final class TopicLabels {
     }
 
     private Reading read(List<Example> rows) {
-        Example first = rows.get(0);
+        Example first = rows.getFirst();
         return cache.computeIfAbsent(new Source(first.article(), first.site(), first.metadata()), absent -> {
             ArticleScoring scoring = classifier.score(first.input());
             List<Verdict> verdicts = scoring.verdicts();

@@ -64,7 +64,7 @@ final class BlockTraining<T> {
         sites.forEach(site -> halves.put(site, halves.size() % 2));
         List<Trees> ensembles = new ArrayList<>();
         for (int half = 0; half < 2; half++) {
-            ColumnTable table = new ColumnTable(train.get(0).rows().columns());
+            ColumnTable table = new ColumnTable(train.getFirst().rows().columns());
             for (TrainingPage<T> page : train) {
                 if (halves.getOrDefault(page.site(), 0) == half) {
                     sample(page, page.rows(), i -> false, table, random);

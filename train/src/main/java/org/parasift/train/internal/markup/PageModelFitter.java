@@ -96,7 +96,7 @@ final class PageModelFitter {
     }
 
     private ColumnTable emptyTable(TextScores wording) {
-        TrainingPage<LabelledPage> any = pages.get(0);
+        TrainingPage<LabelledPage> any = pages.getFirst();
         return new ColumnTable(
                 any.rows().secondStage(first.without(any), wording).columns());
     }

@@ -53,7 +53,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
     public static List<TopicExample> of(Corpus corpus, String label) {
         List<TopicExample> examples = new ArrayList<>();
         Example.byArticle(corpus.counted()).forEach((id, rows) -> {
-            Example first = rows.get(0);
+            Example first = rows.getFirst();
             boolean onTopic = rows.stream().anyMatch(row -> row.label().equals(label));
             if (onTopic || rows.size() == first.article().paragraphs().size()) {
                 Article article = corpus.standalone() ? ParagraphSplitter.split(id, first.text()) : first.article();
@@ -77,7 +77,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
                         .filter(label -> rule.test(FieldNames.plain(label)))
                         .toList())
                 .filter(matches -> matches.size() == 1)
-                .map(matches -> matches.get(0))
+                .map(List::getFirst)
                 .findFirst();
     }
 
