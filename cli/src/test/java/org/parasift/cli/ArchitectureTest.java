@@ -204,7 +204,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commandsTrainThroughRoutes = noClasses()
             .that()
-            .resideInAPackage("org.parasift.cli.command..")
+            .resideInAPackage("org.parasift.cli..")
             .should()
             .dependOnClassesThat(belongToAnyOf(SiteAdapter.class, OwnTopicTraining.class, MarkupTraining.class));
 

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Resources;
+import org.parasift.train.internal.labelling.LabelApi;
 
 /**
  * Serves the labelling page and its API on the loopback address only.
@@ -61,7 +62,8 @@ public final class LabelServer implements AutoCloseable {
     private LabelServer(HttpServer server, LabelApi api) {
         this.server = server;
         this.api = api;
-        this.threads = Executors.newFixedThreadPool(THREADS, SiteTraining::daemon);
+        this.threads = Executors.newFixedThreadPool(
+                THREADS, Thread.ofPlatform().daemon().name("labelling").factory());
     }
 
     /** Starts the server. Port 0 selects a free port. */

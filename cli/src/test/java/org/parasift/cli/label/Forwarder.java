@@ -11,7 +11,8 @@ import java.util.concurrent.Executors;
 final class Forwarder implements AutoCloseable {
     private final InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     private final ServerSocket listener = new ServerSocket(0, 0, loopback);
-    private final ExecutorService threads = Executors.newCachedThreadPool(SiteTraining::daemon);
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
 
     Forwarder(int target) throws IOException {
         threads.execute(() -> forwardTo(target));

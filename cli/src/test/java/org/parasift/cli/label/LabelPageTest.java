@@ -14,6 +14,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.training.StoryLossTest;
 import org.parasift.cli.testing.Browser;
 import org.parasift.text.Article;
+import org.parasift.train.internal.labelling.LabelFile;
+import org.parasift.train.internal.labelling.Labelling;
 
 /** Tests the labelling page in a real browser. */
 @Tag("slow")

@@ -18,6 +18,11 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.text.Article;
+import org.parasift.train.internal.labelling.ComparedInput;
+import org.parasift.train.internal.labelling.LabelApi;
+import org.parasift.train.internal.labelling.LabelFile;
+import org.parasift.train.internal.labelling.Labelling;
+import org.parasift.train.internal.labelling.ModelSaving;
 
 /** A labelling server over a few articles, and a raw HTTP client for it. */
 final class Served implements AutoCloseable {

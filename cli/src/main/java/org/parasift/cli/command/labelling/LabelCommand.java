@@ -4,33 +4,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.ModelOutput;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.JobCommand;
-import org.parasift.cli.label.ArticleSample;
-import org.parasift.cli.label.ComparedInput;
 import org.parasift.cli.label.DesktopBrowser;
-import org.parasift.cli.label.LabelApi;
-import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.label.LabelServer;
-import org.parasift.cli.label.Labelling;
-import org.parasift.cli.label.ModelSaving;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.job.IdCheck;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.template.TemplateCoverage;
-import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.labelling.ArticleSample;
+import org.parasift.train.internal.labelling.LabelApi;
+import org.parasift.train.internal.labelling.LabelFile;
+import org.parasift.train.internal.labelling.Labelling;
+import org.parasift.train.internal.labelling.ModelSaving;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -123,13 +115,12 @@ public final class LabelCommand extends JobCommand {
                 file,
                 CleanWithModel.line(spec, input.names(), file),
                 adapted -> ModelOutput.write(console, names.named(adapted), file));
-        Optional<ComparedInput.Articles> whole =
-                input.isRereadable() ? Optional.of(input::readAgain) : Optional.empty();
+
         return new ModelSaving(
                 output,
                 cleaner(model, read),
                 adapted -> cleaner(new ModelOption(file), names.named(adapted)),
-                new ComparedInput(articles.documents(), articles.seen(), whole));
+                articles.comparedIn(input));
     }
 
     /** Returns the cleaner of a {@code clean} command whose only options are those of the model. */
@@ -162,14 +153,7 @@ public final class LabelCommand extends JobCommand {
     }
 
     private ArticleSample readSample(Model read) throws IOException {
-        Set<String> named = new TemplateSites(read.templates()).sites();
-        Function<InputDocument.Text, String> site = read.templates().isEmpty()
-                ? InputDocument.Text::labelledSite
-                : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
-        ArticleSample articles = new ArticleSample(sample, site);
-        input.selectColumns();
-        input.qualifyIds(new IdCheck(true));
-        input.read(articles::add);
+        ArticleSample articles = ArticleSample.read(input, sample, read);
         if (articles.seen() > sample) {
             console.say("articles  " + sample + " of " + NumberFormats.grouped(articles.seen())
                     + ", sampled at random (see --sample)");

@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import java.io.IOException;
 import java.util.List;
@@ -55,7 +55,8 @@ final class SiteTraining implements AutoCloseable {
     private final ParagraphClassifier before;
     private final List<ArticleInput> inputs;
     private final List<Article> articles;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(SiteTraining::daemon);
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("labelling").factory());
     /** Used only by the worker thread. */
     private @Nullable SiteAdapter adapter;
 
@@ -164,13 +165,6 @@ final class SiteTraining implements AutoCloseable {
         return IntStream.range(0, size)
                 .mapToObj(i -> articles.get((int) ((long) i * articles.size() / size)))
                 .toList();
-    }
-
-    /** Creates a thread that does not keep the program running. */
-    static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "labelling");
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

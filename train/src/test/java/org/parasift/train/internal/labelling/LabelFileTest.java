@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -136,12 +136,17 @@ class LabelFileTest {
 
     @Test
     void labelledTextWinsOverAnEditedCopy() throws IOException {
-        Article labelled = Stories.offTopic().get(0);
+        Article labelled = Article.of(
+                "match",
+                List.of(
+                        "The striker scored twice in the second half as United beat City 3-1 in the league on Saturday.",
+                        "The coach praised his goalkeeper, who saved a penalty in the last minute of the match.",
+                        "Subscribe to our newsletter"));
         open("site.csv", labelled).label(0, 0, 0, "on-topic", "", Sure.YES);
         Article edited = Article.of(labelled.id(), List.of(labelled.text(0), labelled.text(1), "Share this"));
         Labelling later = open("site.csv", edited);
         assertThat(later.replaced()).isEqualTo(1);
-        assertThat(articles(later)).extracting(article -> article.text(2)).containsExactly(Stories.PROMPT);
+        assertThat(articles(later)).extracting(article -> article.text(2)).containsExactly(labelled.text(2));
     }
 
     /** The id of a row without one is its number. */

@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -72,8 +72,7 @@ public final class LabelApi implements AutoCloseable {
     }
 
     /** Handles a request, or returns null if the endpoint is unknown. */
-    @Nullable
-    JsonNode answer(String endpoint, JsonNode request) throws IOException {
+    public @Nullable JsonNode answer(String endpoint, JsonNode request) throws IOException {
         return switch (endpoint) {
             case "state" -> state();
             case "next" -> next(request.path("skip").asInt(-1));

@@ -1,15 +1,23 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.parasift.classify.Model;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.FileId;
+import org.parasift.io.internal.job.IdCheck;
+import org.parasift.io.internal.job.JobInput;
+import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.text.Article;
 
 /** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
@@ -22,13 +30,32 @@ public final class ArticleSample {
 
     private record Numbered(long number, InputDocument.Text document) {}
 
-    /** Creates a sample whose articles get their sites from a function. */
-    public ArticleSample(int limit, Function<InputDocument.Text, String> site) {
+    private ArticleSample(int limit, Function<InputDocument.Text, String> site) {
         this.limit = limit;
         this.site = site;
     }
 
-    public void add(InputDocument.Text document) {
+    /** Samples an input. Its articles get the sites under which a model's templates know them. */
+    public static ArticleSample read(JobInput input, int limit, Model model) throws IOException {
+        Set<String> named = new TemplateSites(model.templates()).sites();
+        ArticleSample sample = new ArticleSample(
+                limit,
+                model.templates().isEmpty()
+                        ? InputDocument.Text::labelledSite
+                        : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named));
+        input.selectColumns();
+        input.qualifyIds(new IdCheck(true));
+        input.read(sample::add);
+        return sample;
+    }
+
+    /** Returns the articles on which two models are compared, given the input of this sample. */
+    public ComparedInput comparedIn(JobInput input) {
+        return new ComparedInput(
+                documents(), seen, input.isRereadable() ? Optional.of(input::readAgain) : Optional.empty());
+    }
+
+    private void add(InputDocument.Text document) {
         long place = seen < limit ? seen : random.nextLong(seen + 1);
         if (place < limit) {
             Numbered one = new Numbered(seen, document);
@@ -46,7 +73,7 @@ public final class ArticleSample {
     }
 
     /** Returns the sampled records in input order. */
-    public List<InputDocument.Text> documents() {
+    private List<InputDocument.Text> documents() {
         return drawn.stream()
                 .sorted(Comparator.comparingLong(Numbered::number))
                 .map(Numbered::document)

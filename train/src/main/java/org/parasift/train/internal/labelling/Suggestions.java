@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;

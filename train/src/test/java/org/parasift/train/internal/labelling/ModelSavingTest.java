@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

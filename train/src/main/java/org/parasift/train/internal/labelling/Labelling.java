@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.train.internal.labelling;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -207,7 +207,7 @@ public final class Labelling {
     }
 
     /** Returns whether the labels are those of {@link #markOffTopic}. */
-    synchronized boolean isOffTopic(int article) {
+    public synchronized boolean isOffTopic(int article) {
         return articles.get(article).stream()
                 .allMatch(row -> row.isCounted() && row.kind().equals(ArticleLabels.OFF_TOPIC));
     }
