@@ -49,6 +49,9 @@ import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.Report;
+import org.parasift.train.internal.scoring.RemovedCharacters;
+import org.parasift.train.internal.scoring.TopicJson;
+import org.parasift.train.internal.scoring.UnknownLabels;
 import org.parasift.train.internal.text.TextTable;
 import org.parasift.train.internal.threshold.TestRows;
 import org.parasift.train.internal.threshold.ThresholdTrial;
@@ -157,27 +160,6 @@ public final class EvaluateCommand extends BaseCommand {
             report.write(console, page(classifier.model(), corpus, shown).html());
         }
         rows.write(console, () -> HeldOutPredictions.of(evaluation, corpus));
-    }
-
-    /** Leaves out the decisions and the rules for boilerplate, which a label called {@code spam} brings with it. */
-    private static Evaluation asClassifier(Evaluation all) {
-        if (all.decided().isEmpty()) {
-            return all;
-        }
-        List<String> labels = all.scores().labels();
-        List<Example> rows = all.predictions().stream().map(Prediction::example).toList();
-        SortedMap<String, Scores> baselines = new TreeMap<>();
-        Baselines.mostFrequent(labels, rows)
-                .forEach((name, rule) -> baselines.put(
-                        name, Scores.of(labels, Prediction.ofRule(labels, rows, rule), 1, Intervals.NONE)));
-        return new Evaluation(
-                all.scores(),
-                all.articles(),
-                all.paragraphs(),
-                all.predictions(),
-                all.leaked(),
-                baselines,
-                Optional.empty());
     }
 
     private void evaluateTopic(Model scored, Corpus all) throws IOException {
@@ -311,5 +293,26 @@ public final class EvaluateCommand extends BaseCommand {
         return evaluation.onTrainingData()
                 ? "\nwarning: the model was trained on all of these articles; the scores are optimistically biased"
                 : "\nexcluded: " + Figures.trainedOn("the model", corpus, evaluation.leaked());
+    }
+
+    /** Leaves out the decisions and the rules for boilerplate, which a label called {@code spam} brings with it. */
+    private static Evaluation asClassifier(Evaluation all) {
+        if (all.decided().isEmpty()) {
+            return all;
+        }
+        List<String> labels = all.scores().labels();
+        List<Example> rows = all.predictions().stream().map(Prediction::example).toList();
+        SortedMap<String, Scores> baselines = new TreeMap<>();
+        Baselines.mostFrequent(labels, rows)
+                .forEach((name, rule) -> baselines.put(
+                        name, Scores.of(labels, Prediction.ofRule(labels, rows, rule), 1, Intervals.NONE)));
+        return new Evaluation(
+                all.scores(),
+                all.articles(),
+                all.paragraphs(),
+                all.predictions(),
+                all.leaked(),
+                baselines,
+                Optional.empty());
     }
 }

@@ -14,6 +14,7 @@ import org.parasift.cli.output.TopicText;
 import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.eval.ScoresJson;
+import org.parasift.train.internal.scoring.TopicJson;
 import org.parasift.train.internal.threshold.LabelTarget;
 import org.parasift.train.internal.threshold.LabelTuner;
 import org.parasift.train.internal.threshold.LabelTuner.Result;
@@ -29,8 +30,8 @@ final class LabelTuningRun {
     /** The highest supported target, if the given one is not. */
     private final Optional<Result> best;
 
-    LabelTuningRun(ThresholdTrial trial, LabelTarget target, SamplingUnits units) {
-        LabelTuner tuner = new LabelTuner(trial, units);
+    LabelTuningRun(ThresholdTrial trial, LabelTarget target, boolean bySite) {
+        LabelTuner tuner = new LabelTuner(trial, SamplingUnits.of(trial.test().corpus(), bySite));
         this.trial = trial;
         this.target = target;
         this.result = tuner.select(target);

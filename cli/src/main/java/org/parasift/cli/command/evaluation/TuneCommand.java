@@ -31,10 +31,14 @@ import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ShellWords;
+import org.parasift.cli.output.TuningText;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.eval.RemovalNames;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.scoring.UnknownLabels;
+import org.parasift.train.internal.threshold.DropTuning;
 import org.parasift.train.internal.threshold.LabelTrials;
 import org.parasift.train.internal.threshold.ThresholdTrial;
 import org.parasift.train.internal.threshold.TopicTrial;
@@ -204,13 +208,28 @@ public final class TuneCommand extends BaseCommand {
                 UnknownLabels.skip(all.spelledLike(old.labels()), old, columns.lenient() && !columns.strict(), console);
         EncoderMessages.encode(console, ModelImpl.of(old).recipe(), corpus);
         if (given.ofLabel().isEmpty()) {
-            return new DropTuningRun(given.ofRemovals(), review, unit, anyway).report(old, corpus, this::writer);
+            return report(
+                    DropTuning.of(old, corpus, given.ofRemovals(), Optional.ofNullable(review), unit.isSite(), anyway));
         }
         OfLabel target = resolved(given.ofLabel().get(), old.labels());
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
         return search(LabelTrials.of(classifier, corpus, target.label()), target)
                 .ofLabel(threshold -> writer(
                         classifier.withThreshold(target.label(), threshold).model()));
+    }
+
+    private TuningReport report(DropTuning found) {
+        TuningText wording = new TuningText(RemovalNames.of(found.before()));
+        String text = wording.of(found.corpus(), found.evaluation(), found.tuning(), found.keepsOwn(), found.isKnown())
+                + wording.alternatives(found.best(), found.isSupportedByArticle());
+        return new TuningReport(
+                text,
+                () -> found.toJson(TuningText::option),
+                Optional.of(writer(found.tuned())),
+                found.isGuaranteed() || found.keepsOwn()
+                        ? Optional.empty()
+                        : Optional.of(found.corpus().file() + ": the data does not support "
+                                + TuningText.option(found.target())));
     }
 
     private TuningReport tuneTopic(Model old, Corpus articles, OfLabel target) {
@@ -244,7 +263,7 @@ public final class TuneCommand extends BaseCommand {
     }
 
     private LabelTuningRun search(ThresholdTrial trial, OfLabel target) {
-        return new LabelTuningRun(trial, target.target(), unit.of(trial.test().corpus()));
+        return new LabelTuningRun(trial, target.target(), unit.isSite());
     }
 
     private ModelWriter writer(Model tuned) {

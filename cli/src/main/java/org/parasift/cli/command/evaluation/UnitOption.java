@@ -1,7 +1,5 @@
 package org.parasift.cli.command.evaluation;
 
-import org.parasift.train.corpus.Corpus;
-import org.parasift.train.internal.data.SamplingUnits;
 import picocli.CommandLine.Option;
 
 /** Selects the sampling unit of confidence bounds and tests. */
@@ -20,7 +18,7 @@ final class UnitOption {
                     + " results apply only to new articles from the same sites.")
     private Unit unit = Unit.SITE;
 
-    SamplingUnits of(Corpus corpus) {
-        return SamplingUnits.of(corpus, unit == Unit.SITE);
+    boolean isSite() {
+        return unit == Unit.SITE;
     }
 }

@@ -30,9 +30,10 @@ import org.parasift.train.internal.fit.CommonFeatures;
 import org.parasift.train.internal.options.StartingModel;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
-import org.parasift.train.internal.report.LearningCurve;
+import org.parasift.train.internal.report.TrainingReport;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.result.UnnamedModel;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.Command;
@@ -293,10 +294,14 @@ public final class TrainCommand extends BaseCommand {
         writePredictions(outcome);
         if (report.isWanted() && outcome instanceof Outcome.SingleLabel run) {
             TrainingReport page = new TrainingReport(run, folds.findings());
-            Optional<LearningCurve> curve = noLearningCurve
-                    ? Optional.empty()
-                    : page.learningCurve(console, heldOut == HeldOutGroup.SITE, seed);
-            report.write(console, page.html(curve, ReportOption.command(spec)));
+            report.write(
+                    console,
+                    page.html(
+                            noLearningCurve
+                                    ? Optional.empty()
+                                    : page.learningCurve(
+                                            heldOut == HeldOutGroup.SITE, seed, () -> console.say("learning curve")),
+                            ReportOption.command(spec)));
         }
     }
 

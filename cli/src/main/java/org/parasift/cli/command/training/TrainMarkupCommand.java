@@ -12,6 +12,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.train.internal.markup.MarkupData;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.result.UnnamedModel;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.settings.Settings;
 import picocli.CommandLine.Command;

@@ -23,6 +23,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.result.UnnamedModel;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.topic.OwnTopicModel;
 import org.parasift.train.internal.topic.TopicExample;

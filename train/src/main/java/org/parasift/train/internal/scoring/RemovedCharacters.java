@@ -1,4 +1,4 @@
-package org.parasift.cli.command.evaluation;
+package org.parasift.train.internal.scoring;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
@@ -21,13 +21,13 @@ import org.parasift.train.internal.text.TextTable;
  * Measures how much text {@code clean} removes from the rows of each label. Unlike the metrics for rows, it includes the
  * segments that are removed inside lines.
  */
-record RemovedCharacters(SortedMap<String, Counts> byLabel) {
+public record RemovedCharacters(SortedMap<String, Counts> byLabel) {
     /**
      * The totals of some rows. Characters are UTF-16 code units, without the line breaks between rows.
      *
      * @param segments the number of segments that were removed from the rows that remain
      */
-    record Counts(long characters, long removed, long segments) {
+    public record Counts(long characters, long removed, long segments) {
         Counts plus(Counts other) {
             return new Counts(characters + other.characters, removed + other.removed, segments + other.segments);
         }
@@ -38,7 +38,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
     }
 
     /** Cleans the articles of the rows, and counts only those rows. */
-    static RemovedCharacters of(ArticleCleaner cleaner, List<Example> rows) {
+    public static RemovedCharacters of(ArticleCleaner cleaner, List<Example> rows) {
         return new RemovedCharacters(Example.byArticle(rows).values().parallelStream()
                 .flatMap(article -> count(cleaner, article))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus, TreeMap::new)));
@@ -59,7 +59,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
     }
 
     /** Formats a table with one row per label. */
-    String text() {
+    public String text() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("text by label", "characters", "removed", "fraction", "segments removed"));
         byLabel.forEach((label, counts) -> rows.add(List.of(
@@ -74,7 +74,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
     }
 
     /** Adds the member {@code characters}, with one object per label. */
-    void addTo(ObjectNode json) {
+    public void addTo(ObjectNode json) {
         ObjectNode labels = json.putObject("characters");
         byLabel.forEach((label, counts) -> labels.putObject(label)
                 .put("total", counts.characters)

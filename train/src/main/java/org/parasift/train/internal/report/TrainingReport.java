@@ -1,14 +1,10 @@
-package org.parasift.cli.command.training;
+package org.parasift.train.internal.report;
 
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.cli.output.Console;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.internal.report.Findings;
-import org.parasift.train.internal.report.LearningCurve;
-import org.parasift.train.internal.report.Report;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.Outcome;
 
@@ -17,20 +13,20 @@ import org.parasift.train.internal.result.Outcome;
  *
  * @param findings what was collected from the folds
  */
-record TrainingReport(Outcome.SingleLabel outcome, Findings findings) {
+public record TrainingReport(Outcome.SingleLabel outcome, Findings findings) {
     /** Computes the learning curve, unless the base model was trained on all articles. */
-    Optional<LearningCurve> learningCurve(Console console, boolean bySite, long seed) {
+    public Optional<LearningCurve> learningCurve(boolean bySite, long seed, Runnable onStart) {
         if (outcome.evaluation().onTrainingData()) {
             return Optional.empty();
         }
-        console.say("learning curve");
+        onStart.run();
         Set<String> known = Set.copyOf(outcome.evaluation().leaked());
         Corpus unseen = outcome.corpus().without(known);
         Split split = known.isEmpty() ? outcome.split() : bySite ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
         return Optional.of(findings.learningCurve(unseen, split, outcome.learner()::apply, seed));
     }
 
-    String html(Optional<LearningCurve> curve, String command) {
+    public String html(Optional<LearningCurve> curve, String command) {
         findings.add(Optional.empty(), outcome.predictions()); // calibrated, replacing those of the folds
         Optional<Split> split = outcome.evaluation().onTrainingData() ? Optional.empty() : Optional.of(outcome.split());
         Optional<ModelSelection> selection =

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.training;
+package org.parasift.train.internal.result;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -22,8 +22,6 @@ import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.data.TrainedOn;
-import org.parasift.train.internal.result.TrainingManifest;
-import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.text.Sketches;
 
 /** Protects a model file that the user has not named. Only a model of the same data may replace it. */
@@ -57,7 +55,7 @@ public final class UnnamedModel {
         });
     }
 
-    static UnnamedModel markup(Path file) throws IOException {
+    public static UnnamedModel markup(Path file) throws IOException {
         return of(
                 file,
                 () -> MarkupModel.read(new ByteArrayInputStream(Files.readAllBytes(file)))
@@ -65,7 +63,7 @@ public final class UnnamedModel {
     }
 
     /** Tribuo's format has no manifest, so this reads the one next to the model. */
-    static UnnamedModel tribuo(TrainingOutput files) throws IOException {
+    public static UnnamedModel tribuo(TrainingOutput files) throws IOException {
         return of(
                 files.model(),
                 () -> Files.exists(files.manifest())
@@ -86,7 +84,7 @@ public final class UnnamedModel {
     }
 
     /** Throws unless the model was trained on this data, or on an earlier version of it. */
-    void requireTrainedOn(Corpus corpus) throws IOException {
+    public void requireTrainedOn(Corpus corpus) throws IOException {
         require(entries -> hasMostLabels(entries, corpus)
                 && (hasFiles(entries, corpus) || (hasMostFileNames(entries, corpus) && hasMostTexts(entries, corpus))));
     }
@@ -131,7 +129,7 @@ public final class UnnamedModel {
     }
 
     /** Throws unless the manifest has exactly these hashes under the selected keys. */
-    void requireHashes(Predicate<String> keys, Set<String> hashes) throws IOException {
+    public void requireHashes(Predicate<String> keys, Set<String> hashes) throws IOException {
         require(entries -> hashes(entries, keys).equals(hashes));
     }
 

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.evaluation;
+package org.parasift.train.internal.scoring;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -8,11 +8,11 @@ import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.internal.threshold.ThresholdTrial;
 
 /** Writes what cleaning does with articles that are labelled as a whole. The counts are those of {@code on-topic}. */
-final class TopicJson {
+public final class TopicJson {
     private TopicJson() {}
 
     /** Returns the counts of the model as it is, and at several thresholds. */
-    static ObjectNode of(ThresholdTrial relevant, SortedMap<Double, ConfusionCounts> byThreshold) {
+    public static ObjectNode of(ThresholdTrial relevant, SortedMap<Double, ConfusionCounts> byThreshold) {
         ConfusionCounts current = relevant.current();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("relevant", current.positives()).put("others", current.negatives());

@@ -1,10 +1,10 @@
-package org.parasift.cli.command.evaluation;
+package org.parasift.train.internal.scoring;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.parasift.classify.Model;
-import org.parasift.cli.output.Console;
+import org.parasift.io.internal.job.JobContext;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -16,11 +16,11 @@ import org.parasift.train.internal.summary.RowPlace;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** Handles the rows of a test set whose label the model does not know. */
-final class UnknownLabels {
+public final class UnknownLabels {
     private UnknownLabels() {}
 
     /** Returns the corpus with such rows reduced to context. Rejects them unless {@code lenient}, or if no others remain. */
-    static Corpus skip(Corpus corpus, Model model, boolean lenient, Console console) {
+    public static Corpus skip(Corpus corpus, Model model, boolean lenient, JobContext context) {
         List<String> labels = model.labels();
         Set<String> known = Set.copyOf(labels);
         boolean anyKnown = corpus.labels().stream().anyMatch(known::contains);
@@ -39,11 +39,11 @@ final class UnknownLabels {
                 String place = RowPlace.of(corpus, row) + " " + MalformedDataException.quote(row.label());
                 notices.skip(
                         "a label that the model does not know", Phrase.of("the scores leave out these errors"), place);
-                console.counts().add(-1); // the row was counted as read
+                context.counts().add(-1); // the row was counted as read
             }
             rows.add(unknown ? row.withLabel("", row.kind(), Sure.NO) : row);
         }
-        console.tell(notices, 0);
+        context.tell(notices, 0);
         return new Corpus(
                 corpus.name(),
                 corpus.file(),

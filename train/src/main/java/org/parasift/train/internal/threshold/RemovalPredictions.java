@@ -1,4 +1,4 @@
-package org.parasift.cli.command.evaluation;
+package org.parasift.train.internal.threshold;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,12 +13,12 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
 
 /** Reduces any model's labels to the two that threshold selection knows: those that it removes count as spam. */
-final class RemovalPredictions {
+public final class RemovalPredictions {
 
     private static final String KEPT = "on-topic";
     private static final String REMOVED = "spam";
 
-    static final List<String> LABELS = List.of(KEPT, REMOVED);
+    public static final List<String> LABELS = List.of(KEPT, REMOVED);
 
     private RemovalPredictions() {}
 
@@ -36,7 +36,7 @@ final class RemovalPredictions {
                     actual.withLabel(removed.contains(actual.label()) ? REMOVED : KEPT, actual.kind(), actual.sure()),
                     removed.contains(row.label()) ? REMOVED : KEPT,
                     List.of(1 - sum, sum),
-                    // A prediction takes the effect of further labels for a rule, but the sum now includes it.
+                    // The sum already includes all drop labels, so ignore the limit they set.
                     removed.size() > 1 ? Decision.KEEP : row.mildestAllowed(),
                     row.harshestAllowed()));
         }
