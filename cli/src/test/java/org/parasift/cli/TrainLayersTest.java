@@ -36,7 +36,7 @@ class TrainLayersTest {
             // The entry points.
             "",
             // The work of single commands, which the entry point must not use.
-            ".internal.scoring .internal.html .internal.report .internal.labelling");
+            ".internal.predict .internal.scoring .internal.html .internal.report .internal.labelling");
 
     /** The entry point only passes a user's trainer in, and its model out. */
     @ArchTest

@@ -5,32 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.job.Job;
-import org.parasift.io.internal.job.JobResult;
+import org.parasift.io.internal.cleaning.ClassifyJob;
 import org.parasift.io.internal.job.ModelFingerprint;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.output.RecordOutput;
-import org.parasift.io.internal.predictions.DetailedRecords;
-import org.parasift.io.internal.predictions.PredictionRecords;
-import org.parasift.io.internal.predictions.PredictionUnit;
-import org.parasift.io.internal.predictions.TitledPredictions;
-import org.parasift.io.internal.read.ExportScan;
-import org.parasift.io.internal.read.LabelledLines;
-import org.parasift.io.internal.write.JsonArray;
-import org.parasift.io.internal.write.PredictedRows;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,50 +83,21 @@ public final class ClassifyCommand extends ArticleCommand {
             return;
         }
         load();
-        String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
-        boolean hasExport = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
-        // A table from before the column reason cannot be resumed.
-        String form = to + flags + (hasExport ? " titles" : "") + (TitledPredictions.isTable(to) ? " reasons" : "");
-        output.runResumable(
-                input,
-                resume,
-                () -> "classify " + form + " " + rules().describeRun(input),
-                job -> classify(job, hasExport));
-    }
-
-    private void classify(Job job, boolean hasExport) throws IOException {
-        RecordOutput out = job.out();
         boolean coloured = !output.toFile() && console.isColoured();
-        TitledPredictions records =
-                new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured, model.isCleaner()), hasExport);
-        if (job.isAtStart()) {
-            out.write(records.header(unit()));
-        }
-        boolean modelOnly = !hasPhrases()
-                && rescue.isEmpty()
-                && classifier.model().templates().isEmpty()
-                && classifier.featureColumns().isEmpty();
-        if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
-            sum(job.labelLines(input, classifier.model()));
-            return;
-        }
-
-        JsonArray array = new JsonArray(to == PredictionFormat.JSON, job.isContinued());
-        JobResult result = job.records(input)
-                .checking(rescue)
-                .checking(coverage)
-                .run(document -> record(records, document), (document, record) -> {
-                    splitRows.add(document);
-                    out.write(array.next(record));
-                });
-        out.write(array.end());
-        out.flush();
-        sum(result);
-        coverage.warn(console::complain);
-        tellDoubtfulTopics();
-        outcomes.tellLanguages(console);
-        outcomes.tellUnchecked(console, classifier.model());
-        splitRows.warn(console, classifier.model().labels());
+        ClassifyJob predictions = new ClassifyJob(
+                input,
+                rules(),
+                new ClassifyJob.Form(to, details, csvSafe, segments, hasPhrases(), model.isCleaner(), coloured));
+        output.runResumable(input, resume, predictions::describe, job -> {
+            sum(predictions.run(job, this::count, splitRows::add));
+            coverage.warn(console::complain);
+            if (predictions.isTable()) {
+                tellDoubtfulTopics();
+            }
+            outcomes.tellLanguages(console);
+            outcomes.tellUnchecked(console, classifier.model());
+            splitRows.warn(console, classifier.model().labels());
+        });
     }
 
     /** Writes the labels of each paragraph. The other formats have room for only one label and its decision. */
@@ -154,33 +111,9 @@ public final class ClassifyCommand extends ArticleCommand {
         input.selectColumns();
         Supplier<String> settings = () -> "classify " + input.text() + " " + ModelFingerprint.of(multiLabel.model());
         output.runResumable(input, resume, settings, job -> {
-            RecordOutput out = job.out();
-            JobResult result = job.records(input)
-                    .run(document -> labelLines(multiLabel, document), (document, lines) -> {
-                        splitRows.add(document);
-                        out.write(lines);
-                    });
-            out.flush();
-            sum(result);
+            sum(ClassifyJob.runMultiLabel(job, input, multiLabel, MultiLabelCorpus.SEPARATOR, splitRows::add));
             splitRows.warn(console, multiLabel.labels());
         });
-    }
-
-    private static String labelLines(MultiLabelClassifier multiLabel, InputDocument document) {
-        if (!(document instanceof InputDocument.Text text)) {
-            return PredictionRecords.ERROR + "\n";
-        }
-        LabelledLines.requireText(text);
-        Article article = LabelledLines.withoutLabels(text).article();
-        if (article.paragraphs().isEmpty()) {
-            return "\n";
-        }
-        return article.paragraphs().stream()
-                .map(paragraph -> Article.of(article.id(), List.of(article.text(paragraph))))
-                .map(paragraph -> multiLabel.predict(ArticleContext.of(paragraph)
-                        .withColumns(() -> text.input().columns())))
-                .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
-                .collect(Collectors.joining());
     }
 
     private boolean hasRules() {
@@ -195,26 +128,11 @@ public final class ClassifyCommand extends ArticleCommand {
                 .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
     }
 
-    private String record(TitledPredictions records, InputDocument document) {
-        return switch (document) {
-            case InputDocument.Text read -> classify(records, read);
-            case InputDocument.Failed failure -> records.of(failure, unit());
-        };
-    }
-
-    private String classify(TitledPredictions records, InputDocument.Text read) {
-        if (to == PredictionFormat.LABELS) {
-            LabelledLines.requireText(read);
-        }
-        InputDocument.Text text = LabelledLines.withoutLabels(read);
-        CleanedArticle result = text.clean(cleaner);
-        outcomes.count(result);
-        if (result.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {
+    private void count(CleanedArticle article) {
+        outcomes.count(article);
+        if (article.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {
             doubtfulTopics.increment();
         }
-        return details
-                ? new DetailedRecords(classifier.model().policy().dropLabel()).predictions(text, result, unit())
-                : records.of(text, result, unit());
     }
 
     private static boolean isReviewedForTopic(Verdict verdict) {
@@ -223,13 +141,9 @@ public final class ClassifyCommand extends ArticleCommand {
 
     /** The reason is easy to miss at the end of a long row. */
     private void tellDoubtfulTopics() {
-        if (doubtfulTopics.sum() > 0 && TitledPredictions.isTable(to)) {
+        if (doubtfulTopics.sum() > 0) {
             console.say("review    " + NumberFormats.count(doubtfulTopics.sum(), "article")
                     + " may be off-topic, so even on-topic paragraphs are marked REVIEW (see the column reason)");
         }
-    }
-
-    private PredictionUnit unit() {
-        return segments ? PredictionUnit.SEGMENT : PredictionUnit.PARAGRAPH;
     }
 }

@@ -1,12 +1,12 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.JobCommand;
@@ -16,21 +16,15 @@ import org.parasift.cli.output.ShellWords;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
-import org.parasift.io.internal.input.InputDocuments;
-import org.parasift.io.internal.job.InputReadings;
-import org.parasift.io.internal.job.Job;
 import org.parasift.io.internal.job.JobResult;
-import org.parasift.io.internal.job.RecordSink;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.output.RecordOutput;
-import org.parasift.io.internal.read.LabelledLines;
-import org.parasift.io.internal.read.RowInContext;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.TrainingColumns;
+import org.parasift.train.internal.predict.PredictJob;
+import org.parasift.train.internal.predict.TextPredictor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,8 +53,6 @@ public final class PredictCommand extends JobCommand {
 
     @Mixin
     private final ModelOption model = new ModelOption();
-
-    private final ArticlePredictions inContext = new ArticlePredictions();
 
     @Mixin
     private final SingleOutputOption output = new SingleOutputOption();
@@ -134,7 +126,7 @@ public final class PredictCommand extends JobCommand {
         refuse("--templates", "applies to the lines of articles; use clean or classify");
         refuse("--drop-threshold", "does not change the label that predict writes; use clean or classify");
         input.readWholeRecords();
-        TextPredictor predictor = TextPredictor.load(console, model);
+        TextPredictor predictor = predictor();
         check(
                 predictor.usesContext()
                         || !inputOptions.joined()
@@ -149,96 +141,31 @@ public final class PredictCommand extends JobCommand {
         input.readFor(target);
         PredictedRows.Options options = new PredictedRows.Options(
                 to, predictor.labels(), predictor.isMultiLabel(), separator, allProbabilities, csvSafe);
-        Supplier<String> settings = () -> String.join(
-                " ",
-                "predict " + target.name(),
-                input.text(),
-                predictor.fingerprint(),
-                separator,
-                allProbabilities + " " + csvSafe);
-        if (mostDoubtful == null) {
-            PredictedRows rows = new PredictedRows(options, target);
-            output.runResumable(input, resume, settings, job -> predict(job, predictor, rows));
+        PredictJob predictions = new PredictJob(input, predictor, options, this::note);
+        Integer count = mostDoubtful;
+        if (count == null) {
+            output.runResumable(
+                    input,
+                    resume,
+                    () -> predictions.describe(target),
+                    job -> report(predictions.writeAll(job, target), predictor));
         } else { // a selection has nothing to resume
-            output.run(input, job -> predict(job, predictor, PredictedRows.ofSelection(options)));
+            output.run(input, job -> report(predictions.writeMostDoubtful(job, count), predictor));
         }
     }
 
-    private void predict(Job job, TextPredictor predictor, PredictedRows rows) throws IOException {
+    private TextPredictor predictor() throws IOException {
+        Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        return multiLabel.isPresent()
+                ? new TextPredictor.MultiLabel(multiLabel.get())
+                : new TextPredictor.SingleLabel(ParagraphClassifier.of(model.read(console)));
+    }
 
-        if (rows.isTable()) {
-            InputReadings.streaming(input).scanColumns(rows::expect);
-        }
-
-        if (to == PredictedRows.Form.LABELS && readsOnlyLines(predictor)) {
-            sum(job.labelLines(input, text -> PredictedRows.line(predictor.labelsOf(text), separator)));
-            return;
-        }
-        JobResult result = mostDoubtful == null
-                ? writeAll(job, predictor, rows)
-                : writeMostDoubtful(
-                        job, predictor, new DoubtfulSink(predictor, mostDoubtful, rows, job.out(), this::note));
-        job.out().flush();
+    private void report(JobResult result, TextPredictor predictor) {
         console.tell(notices, 0);
         warnAboutContext(predictor);
         EncoderMessages.warnIfTruncated(console, predictor.recipe());
         sum(result);
-    }
-
-    private JobResult writeAll(Job job, TextPredictor predictor, PredictedRows rows) throws IOException {
-        RecordOutput out = job.out();
-        return job.records(input)
-                .withSlowRecords(predictor.recipe().encoder().isPresent())
-                .run(document -> record(document, predictor, rows), new RecordSink<Supplier<String>>() {
-                    @Override
-                    public void write(InputDocument document, Supplier<String> record) throws IOException {
-                        if (document instanceof InputDocument.Text text) {
-                            note(text);
-                        }
-                        out.write(record.get());
-                    }
-
-                    @Override
-                    public void skip(InputDocument document) throws IOException {
-                        rows.skip(ownRow(document), () -> result((InputDocument.Text) document, predictor));
-                        job.requireHeader(rows.headerLine());
-                    }
-
-                    @Override
-                    public void end(InputDocuments documents) throws IOException {
-                        documents
-                                .header()
-                                .flatMap(rows::staleColumn)
-                                .ifPresent(column ->
-                                        console.complain("columns such as " + MalformedDataException.quote(column)
-                                                + " are from an earlier run and unchanged"));
-                        out.write(rows.end(documents.header(), documents.blank()));
-                        rows.correct(documents.notices());
-                    }
-                });
-    }
-
-    private JobResult writeMostDoubtful(Job job, TextPredictor predictor, DoubtfulSink sink) throws IOException {
-        JobResult result = job.records(input)
-                .withSlowRecords(predictor.recipe().encoder().isPresent())
-                .run(sink::score, sink);
-        if (!result.isSuccess() && sink.size() == 0 && output.toFile()) {
-            job.keepExisting();
-        } else if (!sink.isFull()) {
-            console.complain("selected only " + NumberFormats.count(sink.size(), "row")
-                    + "; the input has no other distinct texts that the model was not trained on");
-        }
-        return result;
-    }
-
-    /** Returns whether the input is files of lines, and the model is quick and reads nothing but their text. */
-    private boolean readsOnlyLines(TextPredictor predictor) {
-        return input.isLines()
-                && input.names().stream().map(Path::of).noneMatch(Files::isDirectory)
-                && !predictor.usesContext()
-                && !predictor.usesSite()
-                && predictor.featureColumns().isEmpty()
-                && predictor.recipe().encoder().isEmpty();
     }
 
     /** Warns if a model that was trained on the paragraphs of articles got separate texts. */
@@ -280,32 +207,5 @@ public final class PredictCommand extends JobCommand {
                     "the whole file is one text; for one text per line, add --from lines, and for a table without a header, --text-column with a number",
                     file);
         }
-    }
-
-    /** Predicts on a worker thread. */
-    private Supplier<String> record(InputDocument document, TextPredictor predictor, PredictedRows rows) {
-        if (to == PredictedRows.Form.LABELS && document instanceof InputDocument.Text text) {
-            LabelledLines.requireText(text);
-        }
-        return switch (ownRow(document)) {
-            case InputDocument.Failed failure -> rows.prepare(failure);
-            case InputDocument.Text row -> rows.prepare(row, result((InputDocument.Text) document, predictor));
-        };
-    }
-
-    /** Returns a record without the article that is its context. */
-    private static InputDocument ownRow(InputDocument document) {
-        return switch (document) {
-            case InputDocument.Failed failure -> RowInContext.ownRow(failure);
-            case InputDocument.Text text ->
-                RowInContext.of(text).map(RowInContext::row).orElse(text);
-        };
-    }
-
-    private PredictedRows.Result result(InputDocument.Text text, TextPredictor predictor) {
-        if (text.article().paragraphs().isEmpty()) {
-            return allProbabilities ? predictor.ofBlank(text) : PredictedRows.Result.NONE;
-        }
-        return predictor.predict(LabelledLines.withoutLabels(text), inContext);
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.train.internal.predict;
 
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.parasift.io.internal.read.RowInContext;
 import org.parasift.text.Article;
 
 /** Classifies an article once for all of its rows, and forgets it after the last. Thread-safe. */
-final class ArticlePredictions {
+public final class ArticlePredictions {
     private final IdentityHashMap<Article, Pending> pending = new IdentityHashMap<>();
 
     private static final class Pending {

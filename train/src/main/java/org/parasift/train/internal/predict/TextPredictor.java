@@ -1,9 +1,7 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.train.internal.predict;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
@@ -11,8 +9,6 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.document.InputDocument;
@@ -24,16 +20,7 @@ import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.doubt.Margin;
 
 /** Predicts the labels of whole texts, with either kind of model. Thread-safe. */
-sealed interface TextPredictor {
-    /** Reads the selected model. */
-    static TextPredictor load(Console console, ModelOption option) throws IOException {
-        Optional<MultiLabelClassifier> multiLabel = option.readMultiLabel(console);
-        if (multiLabel.isPresent()) {
-            return new MultiLabel(multiLabel.get());
-        }
-        ParagraphClassifier classifier = ParagraphClassifier.of(option.read(console));
-        return new SingleLabel(classifier);
-    }
+public sealed interface TextPredictor {
 
     /** Returns all labels of the model. */
     List<String> labels();
@@ -44,9 +31,12 @@ sealed interface TextPredictor {
 
     /** Returns the features that the model reads. */
     default Recipe recipe() {
-        return this instanceof MultiLabel multi
-                ? MultiLabelModelImpl.of(multi.classifier().model()).recipe()
-                : ModelImpl.of(((SingleLabel) this).classifier().model()).recipe();
+        return switch (this) {
+            case SingleLabel(ParagraphClassifier classifier) ->
+                ModelImpl.of(classifier.model()).recipe();
+            case MultiLabel(MultiLabelClassifier classifier) ->
+                MultiLabelModelImpl.of(classifier.model()).recipe();
+        };
     }
 
     /** Returns whether the model finds boilerplate, as the built-in one does. */
@@ -93,6 +83,7 @@ sealed interface TextPredictor {
         return predict(text);
     }
 
+    /** Predicts one label per text. */
     record SingleLabel(ParagraphClassifier classifier) implements TextPredictor {
         @Override
         public Map<String, String> manifest() {
@@ -180,6 +171,7 @@ sealed interface TextPredictor {
         }
     }
 
+    /** Predicts any number of labels per text. */
     record MultiLabel(MultiLabelClassifier classifier) implements TextPredictor {
         @Override
         public Map<String, String> manifest() {

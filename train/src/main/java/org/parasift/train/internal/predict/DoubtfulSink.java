@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.train.internal.predict;
 
 import java.io.IOException;
 import java.util.Optional;
