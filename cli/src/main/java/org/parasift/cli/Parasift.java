@@ -144,7 +144,7 @@ public final class Parasift {
     private static int usage(Console console, ParameterException e) {
         CommandSpec verb = e.getCommandLine().getCommandSpec();
         List<String> unmatched = e instanceof UnmatchedArgumentException extra ? extra.getUnmatched() : List.of();
-        String typed = unmatched.isEmpty() ? "" : unmatched.get(0).replaceFirst("=.*", "");
+        String typed = unmatched.isEmpty() ? "" : unmatched.getFirst().replaceFirst("=.*", "");
         String problem = asDocumented(e);
         String likely = "";
         if (!typed.isEmpty() && !typed.startsWith("-") && verb.parent() == null) {

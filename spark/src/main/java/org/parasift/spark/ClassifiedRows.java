@@ -41,9 +41,10 @@ final class ClassifiedRows {
         report.records++;
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] results;
-        String wrong = document instanceof InputDocument.Text text
-                ? unpairedSurrogate(text.article().text())
-                : ((InputDocument.Failed) document).reason();
+        String wrong = switch (document) {
+            case InputDocument.Text text -> unpairedSurrogate(text.article().text());
+            case InputDocument.Failed failure -> failure.reason();
+        };
         if (document instanceof InputDocument.Text text && wrong.isEmpty()) {
             values[1] = text.article().paragraphs().isEmpty()
                     ? null

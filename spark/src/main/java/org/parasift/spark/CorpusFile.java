@@ -194,7 +194,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         }
         if (parquet > 0 && parquet < files.size()) {
             throw new InputException(
-                    files.get(0).name, 0, "Parquet mixed with other formats", "a separate run for each");
+                    files.getFirst().name, 0, "Parquet mixed with other formats", "a separate run for each");
         }
         return parquet > 0;
     }

@@ -13,6 +13,7 @@ import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.DoubleType;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 
@@ -58,15 +59,15 @@ final class ExactNumbers {
     }
 
     private static DataType retype(DataType type, String path, Set<String> paths) {
-        if (type instanceof StructType struct) {
-            return new StructType(Stream.of(struct.fields())
-                    .map(field -> DataTypes.createStructField(
-                            field.name(), retype(field.dataType(), path + "/" + field.name(), paths), true))
-                    .toArray(StructField[]::new));
-        }
-        if (type instanceof ArrayType array) {
-            return DataTypes.createArrayType(retype(array.elementType(), path, paths));
-        }
-        return type.equals(DataTypes.DoubleType) && paths.contains(path) ? DataTypes.StringType : type;
+        return switch (type) {
+            case StructType struct ->
+                new StructType(Stream.of(struct.fields())
+                        .map(field -> DataTypes.createStructField(
+                                field.name(), retype(field.dataType(), path + "/" + field.name(), paths), true))
+                        .toArray(StructField[]::new));
+            case ArrayType array -> DataTypes.createArrayType(retype(array.elementType(), path, paths));
+            case DoubleType _ when paths.contains(path) -> DataTypes.StringType;
+            default -> type;
+        };
     }
 }

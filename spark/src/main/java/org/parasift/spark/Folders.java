@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record Folders(String above, ArrayList<String> columns) implements Serializable {
     /** The folders of a corpus. */
     static Folders of(List<CorpusFile> files) {
-        String above = files.get(0).folder();
+        String above = files.getFirst().folder();
         for (CorpusFile file : files) {
             while (!file.folder().startsWith(above)) {
                 above = above.substring(0, above.lastIndexOf('/', above.length() - 2) + 1);

@@ -80,7 +80,7 @@ final class ParquetColumns {
                         .thenComparing(type -> type.getKey().json()))
                 .map(Map.Entry::getKey)
                 .toList();
-        DataType common = sorted.get(0);
+        DataType common = sorted.getFirst();
         for (DataType type : sorted) {
             common = isNumber(common) && isNumber(type)
                     ? wider(common, type, large)

@@ -95,9 +95,9 @@ final class ParquetCorpus {
         }
         if (own.isEmpty()) {
             throw new InputException(
-                    files.get(0),
+                    files.getFirst(),
                     0,
-                    damaged.getOrDefault(files.get(0), "").replace(files.get(0) + ": ", ""),
+                    damaged.getOrDefault(files.getFirst(), "").replace(files.getFirst() + ": ", ""),
                     "at least one readable file");
         }
         this.columns = folders.with(ParquetColumns.of(List.copyOf(kinds.values())));

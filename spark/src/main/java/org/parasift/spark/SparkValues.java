@@ -55,46 +55,37 @@ final class SparkValues {
 
     /** Converts a value to JSON. A map becomes a list of pairs, as Parquet stores it. */
     static JsonNode json(@Nullable Object value) {
-        if (value == null) {
-            return JSON.nullNode();
-        }
-        if (value instanceof Row struct) {
-            ObjectNode object = JSON.objectNode();
-            String[] names = struct.schema().fieldNames();
-            for (int i = 0; i < names.length; i++) {
-                object.set(names[i], json(struct.get(i)));
+        return switch (value) {
+            case null -> JSON.nullNode();
+            case Row struct -> {
+                ObjectNode object = JSON.objectNode();
+                String[] names = struct.schema().fieldNames();
+                for (int i = 0; i < names.length; i++) {
+                    object.set(names[i], json(struct.get(i)));
+                }
+                yield object;
             }
-            return object;
-        }
-        if (value instanceof Seq<?> list) {
-            ArrayNode array = JSON.arrayNode();
-            CollectionConverters.asJava(list).forEach(element -> array.add(json(element)));
-            return array;
-        }
-        if (value instanceof Map<?, ?> map) {
-            ArrayNode pairs = JSON.arrayNode();
-            CollectionConverters.asJava(map)
-                    .forEach((key, element) ->
-                            pairs.addObject().<ObjectNode>set("key", json(key)).set("value", json(element)));
-            return pairs;
-        }
-        if (value instanceof byte[] bytes) {
-            return text(bytes).<JsonNode>map(JSON::textNode).orElseGet(() -> JSON.binaryNode(bytes));
-        }
-        if (value instanceof Boolean flag) {
-            return JSON.booleanNode(flag);
-        }
-        return value instanceof Number number ? number(number) : JSON.textNode(value.toString());
-    }
-
-    private static JsonNode number(Number number) {
-        if (number instanceof Double) {
-            return FloatingPoint.of(number.doubleValue());
-        }
-        if (number instanceof Float) {
-            return FloatingPoint.of(number.floatValue());
-        }
-        return number instanceof BigDecimal decimal ? JSON.numberNode(decimal) : JSON.numberNode(number.longValue());
+            case Seq<?> list -> {
+                ArrayNode array = JSON.arrayNode();
+                CollectionConverters.asJava(list).forEach(element -> array.add(json(element)));
+                yield array;
+            }
+            case Map<?, ?> map -> {
+                ArrayNode pairs = JSON.arrayNode();
+                CollectionConverters.asJava(map)
+                        .forEach((key, element) -> pairs.addObject()
+                                .<ObjectNode>set("key", json(key))
+                                .set("value", json(element)));
+                yield pairs;
+            }
+            case byte[] bytes -> text(bytes).<JsonNode>map(JSON::textNode).orElseGet(() -> JSON.binaryNode(bytes));
+            case Boolean flag -> JSON.booleanNode(flag);
+            case Double number -> FloatingPoint.of(number.doubleValue());
+            case Float number -> FloatingPoint.of(number.floatValue());
+            case BigDecimal decimal -> JSON.numberNode(decimal);
+            case Number number -> JSON.numberNode(number.longValue());
+            default -> JSON.textNode(value.toString());
+        };
     }
 
     /** Returns the path of each value that lies inside a struct, list or map. */
@@ -103,13 +94,13 @@ final class SparkValues {
     }
 
     private static Stream<List<String>> paths(List<String> path, DataType type) {
-        if (type instanceof StructType struct) {
-            return Stream.of(struct.fields()).flatMap(field -> paths(below(path, field.name()), field.dataType()));
-        }
-        if (type instanceof ArrayType array) {
-            return paths(below(path, "element"), array.elementType());
-        }
-        return type instanceof MapType map ? paths(below(path, "value"), map.valueType()) : Stream.of(path);
+        return switch (type) {
+            case StructType struct ->
+                Stream.of(struct.fields()).flatMap(field -> paths(below(path, field.name()), field.dataType()));
+            case ArrayType array -> paths(below(path, "element"), array.elementType());
+            case MapType map -> paths(below(path, "value"), map.valueType());
+            default -> Stream.of(path);
+        };
     }
 
     private static List<String> below(List<String> path, String name) {

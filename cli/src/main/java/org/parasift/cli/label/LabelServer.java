@@ -194,7 +194,7 @@ public final class LabelServer implements AutoCloseable {
     /** Returns the value of a header that appears exactly once, or an empty string. */
     private static String one(Headers headers, String name) {
         @Nullable List<String> values = headers.get(name);
-        return values == null || values.size() != 1 ? "" : values.get(0);
+        return values == null || values.size() != 1 ? "" : values.getFirst();
     }
 
     private static byte[] file(String path) {

@@ -85,23 +85,22 @@ public final class TuningText {
 
     /** Formats a target as it is written on the command line. */
     public static String option(Tuning.Goal goal) {
-        if (goal instanceof Tuning.LeastCost cost) {
-            return "--cost fp=" + NumberFormats.plain(cost.fp()) + ",fn=" + NumberFormats.plain(cost.fn());
-        }
-        return (goal instanceof Tuning.MinKept ? "--min-kept " : "--min-precision ") + NumberFormats.plain(share(goal));
+        return switch (goal) {
+            case Tuning.LeastCost(double fp, double fn) ->
+                "--cost fp=" + NumberFormats.plain(fp) + ",fn=" + NumberFormats.plain(fn);
+            case Tuning.MinKept(double share) -> "--min-kept " + NumberFormats.plain(share);
+            case Tuning.MinPrecision(double share) -> "--min-precision " + NumberFormats.plain(share);
+        };
     }
 
     private String target(Tuning.Goal goal) {
-        if (goal instanceof Tuning.LeastCost cost) {
-            return "lowest cost: " + NumberFormats.plain(cost.fp()) + " per " + names.kept() + " row " + names.dropped()
-                    + ", " + NumberFormats.plain(cost.fn()) + " per " + names.removed() + " row " + names.notDropped();
-        }
-        return (goal instanceof Tuning.MinKept ? names.kept() + " recall" : names.removed() + " precision")
-                + " of at least " + percent(share(goal));
-    }
-
-    private static double share(Tuning.Goal goal) {
-        return goal instanceof Tuning.MinKept kept ? kept.share() : ((Tuning.MinPrecision) goal).share();
+        return switch (goal) {
+            case Tuning.LeastCost(double fp, double fn) ->
+                "lowest cost: " + NumberFormats.plain(fp) + " per " + names.kept() + " row " + names.dropped() + ", "
+                        + NumberFormats.plain(fn) + " per " + names.removed() + " row " + names.notDropped();
+            case Tuning.MinKept(double share) -> names.kept() + " recall of at least " + percent(share);
+            case Tuning.MinPrecision(double share) -> names.removed() + " precision of at least " + percent(share);
+        };
     }
 
     /** Returns the formatted metrics by name, in the order of the table. Only a cleaner marks rows for review. */
@@ -131,15 +130,20 @@ public final class TuningText {
 
     /** States the guarantee, if there is one. Everything else is an estimate. */
     private String bound(Tuning tuning, boolean known) {
-        if (tuning.goal() instanceof Tuning.LeastCost cost) {
-            Decisions rows = tuning.decisions();
-            return String.format(
-                    Locale.ROOT,
-                    "estimate  cost per row %.4f; dropping nothing costs %.4f",
-                    tuning.value(),
-                    cost.fn() * rows.spam() / (rows.spam() + rows.rest()));
-        }
-        double target = share(tuning.goal());
+        Decisions rows = tuning.decisions();
+        return switch (tuning.goal()) {
+            case Tuning.LeastCost cost ->
+                String.format(
+                        Locale.ROOT,
+                        "estimate  cost per row %.4f; dropping nothing costs %.4f",
+                        tuning.value(),
+                        cost.fn() * rows.spam() / (rows.spam() + rows.rest()));
+            case Tuning.MinKept(double share) -> bound(tuning, share, known);
+            case Tuning.MinPrecision(double share) -> bound(tuning, share, known);
+        };
+    }
+
+    private String bound(Tuning tuning, double target, boolean known) {
         return tuning.supported() && !known
                 ? "bound     " + tuning.boundedMetric(names) + " is at least " + percent(target)
                         + " with 95% confidence" + "\nestimate  the figures in the table, which count all rows together"

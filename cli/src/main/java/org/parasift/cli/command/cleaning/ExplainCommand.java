@@ -227,13 +227,16 @@ public final class ExplainCommand extends JobCommand {
                 }
                 missing.remove(id);
                 missing.remove(own);
-                if (document instanceof InputDocument.Text text) {
-                    splitRows.add(text);
-                    coverage.add(text.templateSiteSupplier());
-                    write(explainer.apply(text), out);
-                } else if (document instanceof InputDocument.Failed failed) {
-                    console.complain(failed.reason());
-                    exitCode = ExitCode.BAD_INPUT;
+                switch (document) {
+                    case InputDocument.Text text -> {
+                        splitRows.add(text);
+                        coverage.add(text.templateSiteSupplier());
+                        write(explainer.apply(text), out);
+                    }
+                    case InputDocument.Failed failed -> {
+                        console.complain(failed.reason());
+                        exitCode = ExitCode.BAD_INPUT;
+                    }
                 }
             }
         }

@@ -222,7 +222,7 @@ public final class EvaluateCommand extends BaseCommand {
         unknown.removeAll(Set.copyOf(classifier.labels()));
         if (!unknown.isEmpty()) {
             console.complain(corpus.texts().name() + ": " + NumberFormats.count(unknown.size(), "label")
-                    + " that the model does not know, such as " + MalformedDataException.quote(unknown.get(0))
+                    + " that the model does not know, such as " + MalformedDataException.quote(unknown.getFirst())
                     + ", counted as missed");
         }
         EncoderMessages.encode(

@@ -178,17 +178,16 @@ public final class InspectCommand extends BaseCommand {
     }
 
     private static String calibration(Calibration calibration) {
-        if (calibration instanceof Calibration.Platt platt) {
-            return "Platt, slope " + NumberFormats.score(platt.slope()) + ", intercept "
-                    + NumberFormats.score(platt.intercept());
-        }
-        if (calibration instanceof Calibration.PerLabel perLabel) {
-            boolean platt = perLabel.curves().get(0) instanceof Calibration.Platt;
-            return (platt ? "Platt" : "isotonic") + ", one curve per label, normalized";
-        }
-        return calibration instanceof Calibration.Isotonic isotonic
-                ? "isotonic, " + NumberFormats.count(isotonic.from().size(), "point")
-                : "none";
+        return switch (calibration) {
+            case Calibration.None _ -> "none";
+            case Calibration.Platt(double slope, double intercept) ->
+                "Platt, slope " + NumberFormats.score(slope) + ", intercept " + NumberFormats.score(intercept);
+            case Calibration.Isotonic isotonic ->
+                "isotonic, " + NumberFormats.count(isotonic.from().size(), "point");
+            case Calibration.PerLabel(List<Calibration.Curve> curves) ->
+                (curves.getFirst() instanceof Calibration.Platt ? "Platt" : "isotonic")
+                        + ", one curve per label, normalized";
+        };
     }
 
     /** Lists the terms that speak most for each label. A terminal gets only the first words. */

@@ -38,7 +38,8 @@ final class CleanWithModel {
     }
 
     private static List<String> output(List<String> files) {
-        String table = files.size() == 1 ? files.get(0).replaceFirst("\\.(csv|tsv|jsonl)(\\.\\w+)?$", ".clean.$1") : "";
+        String table =
+                files.size() == 1 ? files.getFirst().replaceFirst("\\.(csv|tsv|jsonl)(\\.\\w+)?$", ".clean.$1") : "";
         return table.isEmpty() || files.contains(table) ? List.of("--out-dir", "clean/") : List.of("-o", table);
     }
 }

@@ -1,7 +1,6 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,14 +17,8 @@ import org.parasift.cli.internal.columns.LabelledInput;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.TableSource;
-import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.io.internal.record.DataReader;
-import org.parasift.io.internal.stream.Decompression;
-import org.parasift.io.internal.stream.MalformedDataException;
-import org.parasift.io.internal.table.TableReader;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
@@ -193,7 +186,8 @@ public final class DataOptions extends ReadingOptions {
     public List<String> forFilesLike(Path data, boolean inArticles) throws IOException {
         List<String> words = new ArrayList<>();
         if (OptionValues.isDash(data) || !Files.isDirectory(data)) {
-            Optional<Format> format = from().isPresent() ? from() : undetectedFormat(data);
+            Optional<Format> format =
+                    from().isPresent() ? from() : LabelledReader.undetectedFormat(data, readOptions());
             format.ifPresent(known -> add(words, "--from", known.name().toLowerCase(Locale.ROOT), ""));
             add(words, "--text-column", text, "text");
             if (inArticles) {
@@ -210,26 +204,6 @@ public final class DataOptions extends ReadingOptions {
     private static void add(List<String> words, String option, String value, String usual) {
         if (!value.equals(usual)) {
             words.addAll(value.startsWith("-") ? List.of(option + "=" + value) : List.of(option, value));
-        }
-    }
-
-    /** Returns the format of labelled data that other commands could take for plain text because of its name. */
-    private Optional<Format> undetectedFormat(Path data) throws IOException {
-        String name = data.toString();
-        RecordOptions how = readOptions().ofRecords(name, false);
-        if (how.fields().isNumbered()
-                || !Files.isRegularFile(data)
-                || Format.of(name).filter(TableSource.FORMATS::contains).isPresent()) {
-            return Optional.empty();
-        }
-        try (InputStream file = Files.newInputStream(data);
-                DataReader reader = DataReaders.open(
-                        Decompression.open(file, name, Decompression.USUAL_RATIO), how, Optional.empty())) {
-            return reader.header()
-                    .filter(header -> reader instanceof TableReader)
-                    .map(header -> header.separator() == '\t' ? Format.TSV : Format.CSV);
-        } catch (MalformedDataException noTable) {
-            return Optional.of(Format.LINES); // a fastText file
         }
     }
 

@@ -61,9 +61,13 @@ final class TokenRecords {
 
     /** Passes on the output whenever it exceeds {@code limit} bytes, and returns the rest. */
     private <E extends Exception> byte[] format(InputDocument document, int limit, Output<E> out) throws E {
-        if (!(document instanceof InputDocument.Text record)) {
-            return OutputBuffer.utf8(failure((InputDocument.Failed) document));
-        }
+        return switch (document) {
+            case InputDocument.Text record -> formatTokens(record, limit, out);
+            case InputDocument.Failed failed -> OutputBuffer.utf8(failure(failed));
+        };
+    }
+
+    private <E extends Exception> byte[] formatTokens(InputDocument.Text record, int limit, Output<E> out) throws E {
         String frame = frame(record);
         int place = frame.lastIndexOf(TOKENS);
         OutputBuffer buffer = buffers.get();

@@ -54,7 +54,7 @@ record CandidateTable(ModelSelection selection, ModelSelection removals, boolean
             ModelSelection of,
             Function<Candidate, Optional<Decisions>> counts,
             ToDoubleFunction<Decisions> metric) {
-        rows.get(0).add(heading);
+        rows.getFirst().add(heading);
         for (int i = 0; i < of.candidates().size(); i++) {
             Optional<Decisions> own = counts.apply(of.candidates().get(i));
             rows.get(i + 1)

@@ -66,6 +66,8 @@ import picocli.CommandLine.Parameters;
                   parasift train relevance.csv -m built-in -o filter.psm
                   parasift train tags.csv --multi-label -o tags.psm""")
 public final class TrainCommand extends BaseCommand {
+    private static final String TRIBUO_SUFFIX = ".tribuo";
+
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS = List.of(
             "--trainer", "--trainer-config", "--recipe", "--vectors", "--encoder", "--compact", "--feature-column");
@@ -176,7 +178,7 @@ public final class TrainCommand extends BaseCommand {
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
         check(
-                !String.valueOf(output).endsWith(TribuoTraining.SUFFIX)
+                !String.valueOf(output).endsWith(TRIBUO_SUFFIX)
                         || (!multiLabel.isSelected() && method().staysInTribuoFormat()),
                 "-o " + output + ": Tribuo's format requires --trainer-config and one label per text"
                         + " (otherwise, use the suffix .psm)");
@@ -239,7 +241,7 @@ public final class TrainCommand extends BaseCommand {
         check(
                 calibration == CalibrationMethod.AUTO || calibration == CalibrationMethod.NONE,
                 conflict + "--calibration");
-        Path file = TribuoTraining.file(to);
+        Path file = to.resolveSibling(String.valueOf(to.getFileName()).replaceFirst("\\.psm$", TRIBUO_SUFFIX));
         String replaced = file.equals(to) ? "" : guard.conflict(file).orElse("");
         check(replaced.isEmpty(), file + " would overwrite " + replaced + " (choose another name)");
         return file;
@@ -388,7 +390,7 @@ public final class TrainCommand extends BaseCommand {
     private TrainingOptions.Builder methodOptions() {
         TrainingOptions.Builder options = TrainingOptions.builder();
         candidates.addTo(options);
-        return options.tribuoFormat(String.valueOf(output).endsWith(TribuoTraining.SUFFIX));
+        return options.tribuoFormat(String.valueOf(output).endsWith(TRIBUO_SUFFIX));
     }
 
     /** Reads the model once, because it may come from a pipe. */

@@ -60,7 +60,7 @@ public final class Hints {
             names.addAll(parameter.stringValues());
         }
         names.addAll(unmatched);
-        for (String name : names.size() <= 2 ? names : List.of(names.get(0), names.getLast())) {
+        for (String name : names.size() <= 2 ? names : List.of(names.getFirst(), names.getLast())) {
             if (isModel(name)) {
                 return Optional.of(name + " is a model, not an input; use " + ShellWords.line(List.of("-m", name)));
             }

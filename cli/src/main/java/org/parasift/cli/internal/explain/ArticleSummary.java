@@ -99,7 +99,7 @@ public record ArticleSummary(
         if (removed.isEmpty()) {
             return cleaned.decisionReason(index).orElse("");
         }
-        String first = removed.get(0).reason();
+        String first = removed.getFirst().reason();
         return cleaned.verdicts().get(index).decision() == Decision.DROP
                 ? first
                 : NumberFormats.count(removed.size(), "segment") + " removed: " + first;

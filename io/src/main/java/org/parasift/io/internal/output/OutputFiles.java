@@ -231,7 +231,7 @@ public final class OutputFiles implements AutoCloseable {
             }
             blockStart = accepted;
             endBlocks(false);
-            RecordOutput first = outputs.get(0);
+            RecordOutput first = outputs.getFirst();
             lineOpen = compressed.containsKey(0) && (first.accepted() == 0 ? lineOpen : first.lineOpen());
         }
         records = allRecords;

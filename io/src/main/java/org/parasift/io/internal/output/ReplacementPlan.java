@@ -30,7 +30,7 @@ public record ReplacementPlan(Path folder, String command, List<StagedFile> file
         List<String> lines = StagingFolder.lines(new StagingFolder(folder).plan());
         return lines.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReplacementPlan(folder, lines.get(0), StagingFolder.files(lines)));
+                : Optional.of(new ReplacementPlan(folder, lines.getFirst(), StagingFolder.files(lines)));
     }
 
     /** Returns whether an interrupted run has replaced only some files of a folder. */
@@ -83,7 +83,7 @@ public record ReplacementPlan(Path folder, String command, List<StagedFile> file
         staging.delete();
         if (!edited.isEmpty()) {
             String more = edited.size() > 1 ? " and " + (edited.size() - 1) + " more" : "";
-            throw new IOException(edited.get(0) + more + ": changed during the run, and therefore not replaced");
+            throw new IOException(edited.getFirst() + more + ": changed during the run, and therefore not replaced");
         }
     }
 

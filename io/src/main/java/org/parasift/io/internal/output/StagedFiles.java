@@ -59,7 +59,7 @@ public final class StagedFiles implements Closeable {
     public static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
         StagedFiles opened = new StagedFiles(folder, oneLine(command));
         List<String> lines = resume ? StagingFolder.lines(opened.staging.index()) : List.of();
-        opened.continued = !lines.isEmpty() && lines.get(0).equals(opened.command);
+        opened.continued = !lines.isEmpty() && lines.getFirst().equals(opened.command);
         if (!opened.continued) {
             opened.staging.delete();
             return opened;

@@ -2,13 +2,23 @@ package org.parasift.train.internal.data;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.ColumnChoice;
 import org.parasift.io.internal.columns.ColumnGuess;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.data.DataReaders;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.record.DataReader;
+import org.parasift.io.internal.stream.Decompression;
+import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.table.TableReader;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
 
@@ -70,5 +80,25 @@ public final class LabelledReader {
     /** Returns the candidates if reading failed because the user must choose among them. */
     public Optional<ColumnGuess> question() {
         return question;
+    }
+
+    /** Returns the format of labelled data that other commands could take for plain text because of its name. */
+    public static Optional<Format> undetectedFormat(Path data, ReadSettings settings) throws IOException {
+        String name = data.toString();
+        RecordOptions how = settings.ofRecords(name, false);
+        if (how.fields().isNumbered()
+                || !Files.isRegularFile(data)
+                || Format.of(name).filter(TableSource.FORMATS::contains).isPresent()) {
+            return Optional.empty();
+        }
+        try (InputStream file = Files.newInputStream(data);
+                DataReader reader = DataReaders.open(
+                        Decompression.open(file, name, Decompression.USUAL_RATIO), how, Optional.empty())) {
+            return reader.header()
+                    .filter(header -> reader instanceof TableReader)
+                    .map(header -> header.separator() == '\t' ? Format.TSV : Format.CSV);
+        } catch (MalformedDataException noTable) {
+            return Optional.of(Format.LINES); // a fastText file
+        }
     }
 }

@@ -130,7 +130,7 @@ public final class LabelApi implements AutoCloseable {
 
     private JsonNode article(int number) {
         List<Example> rows = labelling.rows(number);
-        Example first = rows.get(0);
+        Example first = rows.getFirst();
         ObjectNode answer = JSON.createObjectNode()
                 .put("article", number)
                 .put("id", first.article().id())
@@ -267,7 +267,7 @@ public final class LabelApi implements AutoCloseable {
             Example first = rows.stream()
                     .filter(row -> row.label().equals(ON_TOPIC))
                     .findFirst()
-                    .orElse(rows.get(0));
+                    .orElse(rows.getFirst());
             long unsure = rows.stream()
                     .filter(row -> !row.label().isEmpty() && !row.isCounted())
                     .count();
@@ -327,7 +327,7 @@ public final class LabelApi implements AutoCloseable {
         return NumberFormats.grouped(done) + " of " + NumberFormats.count(labelling.size(), "article") + " done"
                 + (unfinished > 0 ? ", and " + NumberFormats.grouped(unfinished) + " unfinished," : "") + " in " + file
                 + (training.hasTurnedFilterOff(lesson)
-                        ? "\ntopic     " + topicLines(lesson).get(0)
+                        ? "\ntopic     " + topicLines(lesson).getFirst()
                         : "");
     }
 

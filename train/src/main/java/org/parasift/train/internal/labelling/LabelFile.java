@@ -126,11 +126,11 @@ public final class LabelFile {
                     path + ": another program has changed it; restart parasift label to load the changes");
         }
         Map<String, List<Example>> next = new LinkedHashMap<>(rows);
-        articles.forEach(own -> next.put(own.get(0).article().id(), List.copyOf(own)));
+        articles.forEach(own -> next.put(own.getFirst().article().id(), List.copyOf(own)));
         List<List<String>> table = new ArrayList<>();
         table.add(Stream.concat(COLUMNS.stream(), OPTIONAL_COLUMNS.stream()).toList());
         next.values().forEach(own -> own.forEach(row -> table.add(cells(row))));
-        List<Integer> used = IntStream.range(0, table.get(0).size())
+        List<Integer> used = IntStream.range(0, table.getFirst().size())
                 .filter(c -> c < COLUMNS.size()
                         || table.stream().skip(1).anyMatch(row -> !row.get(c).isEmpty()))
                 .boxed()

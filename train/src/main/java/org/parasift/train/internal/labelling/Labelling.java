@@ -81,7 +81,7 @@ public final class Labelling {
     private boolean isEditedCopy(Article article) {
         return ArticleIds.selecting(article.id())
                 .flatMap(id -> Stream.ofNullable(file.rows().get(id)))
-                .anyMatch(rows -> !Sketches.of(List.of(rows.get(0).article()))
+                .anyMatch(rows -> !Sketches.of(List.of(rows.getFirst().article()))
                         .copies(List.of(article))
                         .isEmpty());
     }
@@ -95,8 +95,8 @@ public final class Labelling {
     }
 
     private void add(List<Example> rows) {
-        numbers.put(rows.get(0).article().id(), articles.size());
-        byText.putIfAbsent(texts(rows.get(0).article()), articles.size());
+        numbers.put(rows.getFirst().article().id(), articles.size());
+        byText.putIfAbsent(texts(rows.getFirst().article()), articles.size());
         articles.add(rows);
     }
 
@@ -130,14 +130,14 @@ public final class Labelling {
 
     /** Returns all articles in index order, with their titles and sites. */
     synchronized List<ArticleInput> inputs() {
-        return articles.stream().map(rows -> rows.get(0).input()).toList();
+        return articles.stream().map(rows -> rows.getFirst().input()).toList();
     }
 
     /** Returns the index of the article with this text, or -1. Among copies, it prefers the one with this ID. */
     synchronized int numberOf(String id, Article article) {
         List<String> texts = texts(article);
         Integer named = numbers.get(id);
-        return named != null && texts(articles.get(named).get(0).article()).equals(texts)
+        return named != null && texts(articles.get(named).getFirst().article()).equals(texts)
                 ? named
                 : byText.getOrDefault(texts, -1);
     }
@@ -149,7 +149,7 @@ public final class Labelling {
 
     /** Returns the title, or an empty string. */
     synchronized String title(int article) {
-        return articles.get(article).get(0).metadata().title();
+        return articles.get(article).getFirst().metadata().title();
     }
 
     /** Returns whether every paragraph of an article has a label. */
@@ -284,7 +284,8 @@ public final class Labelling {
                 .map(this::rows)
                 .filter(rows -> rows.stream().anyMatch(Example::isCounted))
                 .toList();
-        List<Article> own = counted.stream().map(rows -> rows.get(0).article()).toList();
+        List<Article> own =
+                counted.stream().map(rows -> rows.getFirst().article()).toList();
         List<Example> examples = counted.stream().flatMap(List::stream).toList();
         return new Corpus(name, name, false, own, examples, file.hash(), 0);
     }

@@ -203,7 +203,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 .toList();
         if (!rare.isEmpty()) {
             warnings.add(Problem.of(rare.size() + " of " + support.length + " labels, such as "
-                    + MalformedDataException.quote(rare.get(0)) + ", have fewer than " + FEW_TEXTS + " texts."));
+                    + MalformedDataException.quote(rare.getFirst()) + ", have fewer than " + FEW_TEXTS + " texts."));
         }
         corpus.labels().stream()
                 .filter(label -> label.contains(MultiLabelCorpus.SEPARATOR))

@@ -43,7 +43,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
 
     @Override
     public Outcome.Tribuo train(Progress progress) {
-        TrainerSpec.Tribuo trainer = (TrainerSpec.Tribuo) options.trainers().get(0);
+        TrainerSpec.Tribuo trainer = (TrainerSpec.Tribuo) options.trainers().getFirst();
         TrainerConfig config = trainer.config();
         List<Problem> warnings = new ArrayList<>();
         Recipe recipe = recipe(warnings);
@@ -95,7 +95,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route<Outc
     private Recipe recipe(List<Problem> warnings) {
         Recipe given = options.recipes().isEmpty()
                 ? defaultRecipe()
-                : options.recipes().get(0).recipe();
+                : options.recipes().getFirst().recipe();
         Recipe recipe =
                 options.vectors().map(table -> given.withVectors(table, true)).orElse(given);
         Weighting weighting = recipe.weighting();

@@ -45,7 +45,7 @@ public record RemovedCharacters(SortedMap<String, Counts> byLabel) {
     }
 
     private static Stream<Map.Entry<String, Counts>> count(ArticleCleaner cleaner, List<Example> rows) {
-        Example first = rows.get(0);
+        Example first = rows.getFirst();
         CleanedArticle cleaned = cleaner.clean(first.input());
         Map<Integer, Long> dropped = cleaned.segments().stream()
                 .filter(segment -> segment.decision() == Decision.DROP)
