@@ -1,7 +1,7 @@
 /**
- * The {@code parasift} program. {@link org.parasift.cli.Main} is the entry point. {@link org.parasift.cli.Parasift} parses the
- * command line, runs one of the {@link org.parasift.cli.command.Verbs}, and turns every failure into one line and an exit code.
- * Commands read through {@link org.parasift.io.internal.input.InputDocuments} and write through {@link org.parasift.cli.output}.
+ * The {@code parasift} program. {@link org.parasift.cli.Main} is the entry point, and {@link org.parasift.cli.Parasift} runs one of the
+ * {@link org.parasift.cli.command.Verbs}. A command parses its options, calls the libraries and prints. It processes files in a
+ * {@link org.parasift.io.internal.job.Job}, and trains through {@link org.parasift.train.internal.route.Routes}.
  */
 @NullMarked
 package org.parasift.cli;

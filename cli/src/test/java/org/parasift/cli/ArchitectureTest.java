@@ -51,6 +51,10 @@ import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
+import org.parasift.io.internal.output.Checkpoint;
+import org.parasift.io.internal.output.OutputFiles;
+import org.parasift.io.internal.output.ReplacementPlan;
+import org.parasift.io.internal.output.StagedFiles;
 import org.parasift.train.internal.adapt.SiteAdapter;
 import org.parasift.train.internal.markup.MarkupTraining;
 import org.parasift.train.internal.topic.OwnTopicTraining;
@@ -207,6 +211,16 @@ class ArchitectureTest {
             .resideInAPackage("org.parasift.cli..")
             .should()
             .dependOnClassesThat(belongToAnyOf(SiteAdapter.class, OwnTopicTraining.class, MarkupTraining.class));
+
+    /** A command writes through a job, which alone knows the checkpoints and the staged files. */
+    @ArchTest
+    static final ArchRule commandsResumeThroughJobs = noClasses()
+            .that()
+            .resideInAPackage("org.parasift.cli.command..")
+            .should()
+            .dependOnClassesThat(
+                    belongToAnyOf(OutputFiles.class, Checkpoint.class, StagedFiles.class, ReplacementPlan.class)
+                            .or(resideInAPackage("org.parasift.io.internal.folder")));
 
     @ArchTest
     static final ArchRule formatLibrariesLiveInIoOnly = noClasses()
