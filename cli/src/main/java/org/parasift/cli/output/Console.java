@@ -3,9 +3,7 @@ package org.parasift.cli.output;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +15,6 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.job.JobContext;
-import org.parasift.io.internal.job.JobProgress;
 import org.parasift.io.internal.job.RecordCounts;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.output.OutputFiles;
@@ -56,7 +53,7 @@ public final class Console implements JobContext {
 
     private final InputStream in;
     private final RecordOutput out;
-    private final PrintWriter err;
+    private final MessageStream messages;
     private final Path root;
     private final Terminal terminal;
     private final boolean colours;
@@ -66,7 +63,6 @@ public final class Console implements JobContext {
     private final Wording wording =
             Boolean.getBoolean("parasift.python") ? new PythonWording() : CommandLineWording.OPTIONS;
 
-    private String status = "";
     private @Nullable OutputFiles files;
     private List<String> inputs = List.of();
     private @Nullable InputPermissions readers;
@@ -75,7 +71,7 @@ public final class Console implements JobContext {
             InputStream in, RecordOutput out, OutputStream err, Path root, Terminal terminal, boolean coloursWanted) {
         this.in = in;
         this.out = out;
-        this.err = new PrintWriter(new OutputStreamWriter(err, StandardCharsets.UTF_8), true);
+        this.messages = new MessageStream(err, terminal.err(), terminal.out(), terminal.columns());
         this.root = root.toAbsolutePath().normalize();
         this.terminal = terminal;
         this.colours = coloursWanted;
@@ -98,7 +94,11 @@ public final class Console implements JobContext {
 
     /** Flushed at the end of every line. */
     public PrintWriter err() {
-        return err;
+        return messages.writer();
+    }
+
+    MessageStream messages() {
+        return messages;
     }
 
     /** Returns the record counts that are printed when the command ends. */
@@ -110,16 +110,6 @@ public final class Console implements JobContext {
     /** Returns the folder that contains the seeds and models. */
     public Path root() {
         return root;
-    }
-
-    /** Returns whether a status line may be rewritten in place, because nothing else writes to that terminal. */
-    boolean hasStatus(boolean resultsOnStandardOutput) {
-        return terminal.err() && !(resultsOnStandardOutput && terminal.out());
-    }
-
-    /** Returns the maximum length of a status line. The last column stays free to prevent wrapping. */
-    int width() {
-        return Math.max(1, terminal.columns() - 1);
     }
 
     /** Returns the maximum length of a help line. */
@@ -143,12 +133,8 @@ public final class Console implements JobContext {
     }
 
     /** Prints a message line. */
-    public synchronized void say(String line) {
-        String kept = status;
-        status("");
-        err.print(line + "\n");
-        status(kept);
-        err.flush();
+    public void say(String line) {
+        messages.say(line);
     }
 
     /**
@@ -165,16 +151,6 @@ public final class Console implements JobContext {
             out.flush();
         } catch (RecordOutput.ClosedPipeException e) {
             // The reader wants no more, and further output is discarded.
-        }
-    }
-
-    /** Rewrites the status line in place; an empty string removes it. */
-    synchronized void status(String line) {
-        String shown = line.length() <= width() ? line : line.substring(0, width());
-        if (!shown.equals(status)) {
-            err.print("\r" + " ".repeat(status.length()) + "\r" + shown);
-            err.flush();
-            status = shown;
         }
     }
 
@@ -230,8 +206,8 @@ public final class Console implements JobContext {
     }
 
     @Override
-    public JobProgress progress(boolean resultsOnStandardOutput) {
-        return new ProgressBar(this, resultsOnStandardOutput);
+    public ProgressBar progress(boolean resultsOnStandardOutput) {
+        return new ProgressBar(messages, resultsOnStandardOutput, System::nanoTime);
     }
 
     /** Describes a JSON record that lacks a feature column. In any other format all records lack it, so the run ends. */
@@ -256,6 +232,6 @@ public final class Console implements JobContext {
         if (open != null) {
             open.interrupt();
         }
-        status("");
+        messages.status("");
     }
 }

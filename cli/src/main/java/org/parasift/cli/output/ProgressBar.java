@@ -17,19 +17,15 @@ public final class ProgressBar implements JobProgress {
     /** Aligns a step with those that have a percentage. */
     private static final String NO_PERCENTAGE = "start  ";
 
-    private final Console console;
+    private final MessageStream messages;
     private final boolean bar;
     private final LongSupplier clock;
     private long start;
     private long next;
 
-    public ProgressBar(Console console, boolean resultsOnStandardOutput) {
-        this(console, resultsOnStandardOutput, System::nanoTime);
-    }
-
-    ProgressBar(Console console, boolean resultsOnStandardOutput, LongSupplier clock) {
-        this.console = console;
-        this.bar = console.hasStatus(resultsOnStandardOutput);
+    ProgressBar(MessageStream messages, boolean resultsOnStandardOutput, LongSupplier clock) {
+        this.messages = messages;
+        this.bar = messages.hasStatus(resultsOnStandardOutput);
         this.clock = clock;
         this.start = clock.getAsLong();
         this.next = start + (bar ? SECOND : 10 * SECOND);
@@ -88,10 +84,10 @@ public final class ProgressBar implements JobProgress {
             int full = (int) (share * CELLS);
             String cells = share < 0 ? "" : "[" + "#".repeat(full) + ".".repeat(CELLS - full) + "] ";
             // On a narrow terminal, the numbers take precedence over the bar.
-            boolean room = cells.length() + percent.length() + what.length() <= console.width();
-            console.status((room ? cells : "") + percent + what);
+            boolean room = cells.length() + percent.length() + what.length() <= messages.width();
+            messages.status((room ? cells : "") + percent + what);
         } else {
-            console.say(percent + what);
+            messages.say(percent + what);
         }
     }
 
@@ -106,7 +102,7 @@ public final class ProgressBar implements JobProgress {
     @Override
     public void close() {
         if (bar) {
-            console.status("");
+            messages.status("");
         }
     }
 }

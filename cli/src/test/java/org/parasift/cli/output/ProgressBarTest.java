@@ -25,7 +25,7 @@ class ProgressBarTest {
     }
 
     private ProgressBar progress(Console console, boolean resultsOnStandardOutput) {
-        return new ProgressBar(console, resultsOnStandardOutput, () -> seconds * 1_000_000_000L);
+        return new ProgressBar(console.messages(), resultsOnStandardOutput, () -> seconds * 1_000_000_000L);
     }
 
     private String said() {
@@ -83,8 +83,8 @@ class ProgressBarTest {
     @Test
     void noBarIsDrawnOverResultsOnTheSameTerminal() {
         Console console = console(new Console.Terminal(true, true));
-        assertThat(console.hasStatus(true)).isFalse();
-        assertThat(console.hasStatus(false)).isTrue();
+        assertThat(console.messages().hasStatus(true)).isFalse();
+        assertThat(console.messages().hasStatus(false)).isTrue();
     }
 
     @Test

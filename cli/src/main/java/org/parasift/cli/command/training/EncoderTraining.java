@@ -35,7 +35,7 @@ final class EncoderTraining {
         if (encoder == null) {
             return Optional.empty();
         }
-        try (ProgressBar bar = new ProgressBar(console, false)) {
+        try (ProgressBar bar = console.progress(false)) {
             bar.step(0, "encoding " + NumberFormats.count(corpus.counted().size(), "text"));
             encoder.fit(EncoderMessages.texts(corpus), EncoderMessages.progress(bar));
         }

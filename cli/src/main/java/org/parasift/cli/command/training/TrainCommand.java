@@ -278,7 +278,7 @@ public final class TrainCommand extends BaseCommand {
     private void train(List<Path> from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
         FoldFindings folds = new FoldFindings(report.isWanted(), data.isEmpty() || Seeds.are(data, console));
         Outcome outcome;
-        try (ProgressBar bar = new ProgressBar(console, false)) {
+        try (ProgressBar bar = console.progress(false)) {
             bar.step(0, "reading");
             TrainingData labelled = read(from);
             earlier.requireTrainedOn(labelled.corpus());

@@ -16,7 +16,7 @@ public final class EncoderMessages {
     /** Encodes the labelled texts that a model is about to score, with progress and the number of truncated ones. */
     public static void encode(Console console, Recipe recipe, Corpus corpus) {
         recipe.encoder().ifPresent(encoder -> {
-            try (ProgressBar bar = new ProgressBar(console, false)) {
+            try (ProgressBar bar = console.progress(false)) {
                 encoder.encodeAll(texts(corpus), progress(bar));
             }
         });

@@ -40,7 +40,7 @@ public record ReplacementPlan(Path folder, String command, List<StagedFile> file
 
     /** Returns whether a run with this command made the plan. */
     public boolean isOf(String other) {
-        return command.equals(StagedFiles.oneLine(other));
+        return command.equals(StagingFolder.oneLine(other));
     }
 
     /** Returns the folder that holds the plan and the new content. */

@@ -57,7 +57,7 @@ public final class StagedFiles implements Closeable {
      * @param resume whether to keep what the same command has staged
      */
     public static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
-        StagedFiles opened = new StagedFiles(folder, oneLine(command));
+        StagedFiles opened = new StagedFiles(folder, StagingFolder.oneLine(command));
         List<String> lines = resume ? StagingFolder.lines(opened.staging.index()) : List.of();
         opened.continued = !lines.isEmpty() && lines.getFirst().equals(opened.command);
         if (!opened.continued) {
@@ -69,11 +69,6 @@ public final class StagedFiles implements Closeable {
             opened.nextNumber = Math.max(opened.nextNumber, file.number() + 1);
         }
         return opened;
-    }
-
-    /** Returns a command as the index and the plan have it. */
-    static String oneLine(String command) {
-        return command.replaceAll("\\R", " ");
     }
 
     /** Returns whether this run continues the staging of an interrupted one. */

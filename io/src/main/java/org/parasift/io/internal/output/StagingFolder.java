@@ -55,4 +55,9 @@ record StagingFolder(Path parent) {
         }
         Files.deleteIfExists(path());
     }
+
+    /** Returns a command as the index and the plan have it. */
+    static String oneLine(String command) {
+        return command.replaceAll("\\R", " ");
+    }
 }
