@@ -38,7 +38,8 @@ final class OptionTrial {
     private static boolean startsSilently(List<String> options) {
         List<String> command = new ArrayList<>(List.of(CacheWriter.java()));
         command.addAll(options);
-        command.addAll(List.of("--dry-run", "-cp", System.getProperty("java.class.path"), JvmOptions.class.getName()));
+        // A dry run loads a main class, but does not call it.
+        command.addAll(List.of("--dry-run", "-cp", System.getProperty("java.class.path"), CacheWriter.class.getName()));
         try {
             Process trial =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
