@@ -20,8 +20,8 @@ import org.parasift.cli.output.Console;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.output.RecordOutput;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.fit.TooFewRowsException;
@@ -88,7 +88,7 @@ public final class Parasift {
             console.counts().line().ifPresent(console::say);
         } catch (OutOfMemoryError e) {
             // The command's memory is collectable by now, so printing is safe.
-            console.complain(Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP));
+            console.complain(Problem.of("out of memory").withRemedy(Phrase.LARGER_HEAP));
             code = ExitCode.BAD_INPUT;
         }
         return printed(console, help.toString().replace("\r\n", "\n"), code);

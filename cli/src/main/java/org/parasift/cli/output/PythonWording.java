@@ -1,14 +1,13 @@
 package org.parasift.cli.output;
 
 import java.util.Optional;
-import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.problem.Wording;
 
 /** Names the settings as arguments of the Python package. That passes texts rather than files, so it has no columns or formats. */
 final class PythonWording implements Wording {
     @Override
-    public Optional<String> name(Setting setting, Optional<Phrase.Value> value) {
+    public Optional<String> name(Setting setting, Optional<Value> value) {
 
         return switch (setting) {
             case LARGEST_RECORD -> Optional.of("largest_record");

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.parasift.io.internal.field.RecordOptions;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.read.FolderFiles;
@@ -133,7 +134,7 @@ final class ClassFolders {
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {
-            notices.skip("a blank text", Setting.STRICT.plus(" refuses such files"), file.toString());
+            notices.skip("a blank text", Phrase.of(Setting.STRICT).plus(" refuses such files"), file.toString());
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
             Example.Metadata origin =

@@ -64,13 +64,15 @@ final class LabelColumn {
                         record,
                         options.strict() ? what + ", " + quote(cell) : what,
                         expected,
-                        Setting.MULTI_LABEL.plus(" reads texts without labels"));
+                        Phrase.of(Setting.MULTI_LABEL).plus(" reads texts without labels"));
             } else {
                 skipped.leaveOut(
                         record,
                         "no label",
                         expected,
-                        missing ? Setting.NA_IS_LABEL.plus(" treats values such as NA as labels") : Phrase.none());
+                        missing
+                                ? Phrase.of(Setting.NA_IS_LABEL).plus(" treats values such as NA as labels")
+                                : Phrase.none());
             }
         }
         return missing ? "" : label;

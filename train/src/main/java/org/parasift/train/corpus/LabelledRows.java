@@ -259,7 +259,7 @@ final class LabelledRows {
                 "rows that share a value in " + quote(shared.column()) + " are read as separate texts, " + folds);
         notices.add(
                 separate.withRemedy(
-                        Setting.ARTICLE_COLUMN.naming(shared.column()).plus(" joins them")),
+                        Phrase.naming(Setting.ARTICLE_COLUMN, shared.column()).plus(" joins them")),
                 file);
     }
 

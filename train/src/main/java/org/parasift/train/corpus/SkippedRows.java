@@ -23,7 +23,7 @@ record SkippedRows(String file, CorpusOptions options, Notices notices) {
             throw new MalformedDataException(
                     record.line(), Problem.of(what, expected).withRemedy(hint));
         }
-        Phrase remedy = Phrase.clauses(", ", hint, Setting.STRICT.plus(" refuses such rows"));
+        Phrase remedy = Phrase.clauses(", ", hint, Phrase.of(Setting.STRICT).plus(" refuses such rows"));
         notices.skip(what, remedy, file + ":" + record.line());
         return false;
     }

@@ -19,6 +19,7 @@ import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
@@ -315,7 +316,7 @@ public final class TrainCommand extends BaseCommand {
         writePredictions(outcome);
         Problem objection = Problem.of(outcome.objection().orElseThrow())
                 .at(outcome.corpus().file());
-        console.complain(objection.withRemedy(Setting.ANYWAY.plus(" writes the model")));
+        console.complain(objection.withRemedy(Phrase.of(Setting.ANYWAY).plus(" writes the model")));
         exitCode = ExitCode.BAD_INPUT;
     }
 

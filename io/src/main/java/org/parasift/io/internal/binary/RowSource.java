@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.problem.Setting;
@@ -47,7 +48,7 @@ public interface RowSource extends Closeable {
             }
             if (partSize > part) {
                 throw new ProblemException(Problem.of("needs more than " + part + " bytes of memory at once")
-                        .withRemedy(Setting.LARGER_HEAP));
+                        .withRemedy(Phrase.LARGER_HEAP));
             }
         }
 

@@ -108,7 +108,7 @@ public record ColumnChoice(Map<Field, String> changes, List<Problem> notes, Evid
             }
             if (!recorded.isEmpty()) {
                 List<Phrase> settings = recorded.entrySet().stream()
-                        .map(column -> column.getKey().setting().naming(column.getValue()))
+                        .map(column -> Phrase.naming(column.getKey().setting(), column.getValue()))
                         .toList();
                 notes.addFirst(Problem.of(
                         Phrase.of("read like the model's training data, with ").plus(Phrase.together(settings))));

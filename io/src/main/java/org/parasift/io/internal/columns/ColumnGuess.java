@@ -142,12 +142,12 @@ public final class ColumnGuess {
     public Problem problem() {
         List<Field> empty =
                 REQUIRED.stream().filter(field -> empty(field).isPresent()).toList();
-        Phrase[] settings = (empty.isEmpty() ? missing() : empty)
-                .stream().map(Field::setting).toArray(Phrase[]::new);
+        Setting[] settings = (empty.isEmpty() ? missing() : empty)
+                .stream().map(Field::setting).toArray(Setting[]::new);
         String action = empty.isEmpty() && !survey.hasHeader()
                 ? "for a table without a header, give column numbers with "
                 : "select another with ";
-        return Problem.of(finding()).withRemedy(Phrase.of(action).plus(Phrase.clauses(" and ", settings)));
+        return Problem.of(finding()).withRemedy(Phrase.of(action).plus(Phrase.list(settings)));
     }
 
     /** Says which of the requested columns is empty or missing. */

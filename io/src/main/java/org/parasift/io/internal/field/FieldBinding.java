@@ -125,7 +125,8 @@ public final class FieldBinding {
         boolean failed = IntStream.range(0, names.size())
                 .filter(i -> !TextField.isEmpty(values.apply(i)))
                 .anyMatch(i -> reportsFailure(Field.plain(names.get(i)), values.apply(i)));
-        Phrase remedy = Setting.TEXT_FIELD.naming(String.join(".", path)).plus(" reads it as one");
+        Phrase remedy =
+                Phrase.naming(Setting.TEXT_FIELD, String.join(".", path)).plus(" reads it as one");
         return failed
                 ? Optional.of(Problem.of("an error response", "an article, not " + quote(text))
                         .withRemedy(remedy))
@@ -164,7 +165,7 @@ public final class FieldBinding {
                     && whole != text(values)
                     && new Teaser(text, name, values.apply(whole)).isPossible()) {
                 return Optional.of(Problem.of("the text may be a snippet, because " + quote(name) + " is much longer")
-                        .withRemedy(Setting.TEXT_COLUMN.naming(name).plus(" reads that instead")));
+                        .withRemedy(Phrase.naming(Setting.TEXT_COLUMN, name).plus(" reads that instead")));
             }
         }
         return Optional.empty();

@@ -170,7 +170,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private int position(Field field, List<String> among, int text) {
         int number = number(name(field));
         if (number >= 0 && text != NONE && number(among.get(text).strip()) == number) {
-            Problem problem = Problem.of(field.setting().with(String.valueOf(number)));
+            Problem problem = Problem.of(Phrase.of(field.setting(), String.valueOf(number)));
             throw new MalformedDataException(0, problem.expecting(Phrase.of("another column than the text's")));
         }
         boolean numbered = among.stream()
@@ -268,7 +268,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                 Phrase expected = Phrase.of("a number for ")
                         .plus(field.setting())
                         .plus(" too, because ")
-                        .plus(leading().setting().with(name(leading())))
+                        .plus(Phrase.of(leading().setting(), name(leading())))
                         .plus(" reads the first row as data");
                 throw new MalformedDataException(
                         0,

@@ -63,8 +63,8 @@ public record RecordOptions(
 
     /** Describes a record above a limit in bytes. */
     public static Problem tooLarge(long largest) {
-        Phrase heap =
-                Phrase.of("the default limit grows with the heap, as in ").plus(Setting.JVM_OPTION.with("-Xmx8g"));
+        Phrase heap = Phrase.of("the default limit grows with the heap, as in ")
+                .plus(Phrase.of(Setting.JVM_OPTION, "-Xmx8g"));
         return Problem.of("a record of more than " + largest + " bytes")
                 .withRemedy(Phrase.clauses("; ", Phrase.see(Setting.LARGEST_RECORD), heap));
     }

@@ -13,9 +13,9 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.Layout;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
-import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.io.internal.write.Rescue;
@@ -166,7 +166,7 @@ public final class DocumentRun {
                     ? text.article().paragraphs().size()
                     : 0;
             problem = Problem.of("out of memory with " + NumberFormats.count(paragraphs, "paragraph"))
-                    .withRemedy(Setting.LARGER_HEAP)
+                    .withRemedy(Phrase.LARGER_HEAP)
                     .at(document.id());
         }
         InputDocument failure = switch (document) {

@@ -22,8 +22,8 @@ import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.ids.SharedIds;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.write.OutputTarget;
@@ -165,7 +165,7 @@ public final class JobInput {
             }
         }
         if (!sharedIds.isComplete()) {
-            context.complain(Problem.of("too many ids to check that all differ").withRemedy(Setting.LARGER_HEAP));
+            context.complain(Problem.of("too many ids to check that all differ").withRemedy(Phrase.LARGER_HEAP));
         }
         idCheck = check;
     }

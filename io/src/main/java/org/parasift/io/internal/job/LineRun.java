@@ -11,8 +11,8 @@ import org.parasift.classify.internal.classifier.Session;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.predictions.PredictionRecords;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
@@ -172,7 +172,7 @@ final class LineRun {
         } catch (OutOfMemoryError e) {
             fail(
                     done,
-                    Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP).at(cursor.place()));
+                    Problem.of("out of memory").withRemedy(Phrase.LARGER_HEAP).at(cursor.place()));
         }
     }
 

@@ -21,6 +21,7 @@ import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 import org.jsoup.select.NodeFilter;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -93,7 +94,9 @@ public final class XmlText {
             String other = OTHERS.get(name(root));
             if (other != null) {
                 throw new MalformedDataException(
-                        0, Problem.of(other, "articles").see(Setting.INPUT_FORMAT.with("text")));
+                        0,
+                        Problem.of(other, "articles")
+                                .withRemedy(Phrase.of("see ").plus(Phrase.of(Setting.INPUT_FORMAT, "text"))));
             }
             List<Element> items = FEEDS.contains(name(root))
                     ? root.select("> channel > item, > item, > entry, > *|entry")

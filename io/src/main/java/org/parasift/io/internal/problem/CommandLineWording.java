@@ -10,7 +10,7 @@ public final class CommandLineWording implements Wording {
     private CommandLineWording() {}
 
     @Override
-    public Optional<String> name(Setting setting, Optional<Phrase.Value> value) {
+    public Optional<String> name(Setting setting, Optional<Value> value) {
         String separator = setting == Setting.JVM_OPTION ? "=" : " ";
         return Optional.of(option(setting)
                 + value.map(given -> separator + argument(given)).orElse(""));
@@ -55,7 +55,7 @@ public final class CommandLineWording implements Wording {
         };
     }
 
-    private static String argument(Phrase.Value value) {
+    private static String argument(Value value) {
         if (!value.isName()) {
             return value.text();
         }

@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Part of a message that may mention {@link Setting}s. Immutable.
@@ -12,8 +13,10 @@ import java.util.stream.Stream;
  * Phrase.of("replace them with ").plus(Setting.LENIENT)
  * }</pre>
  */
-public sealed interface Phrase extends Serializable
-        permits Setting, Phrase.Words, Phrase.Assignment, Phrase.Sequence, Phrase.Clauses, Phrase.Together {
+public sealed interface Phrase extends Serializable {
+    /** The remedy for a lack of memory. */
+    Phrase LARGER_HEAP = of("increase the heap size with ").plus(of(Setting.JVM_OPTION, "-Xmx8g"));
+
     /** Returns the text for a front end, or empty if it lacks a setting that the phrase depends on. */
     Optional<String> in(Wording wording);
 
@@ -27,14 +30,34 @@ public sealed interface Phrase extends Serializable
         return new Words(text);
     }
 
+    /** Mentions a setting. */
+    static Phrase of(Setting setting) {
+        return new Mention(setting, null);
+    }
+
+    /** Mentions a setting with a number or a keyword, such as {@code csv}. */
+    static Phrase of(Setting setting, String value) {
+        return new Mention(setting, new Wording.Value(value, false));
+    }
+
+    /** Mentions a setting with a name from the user's data, which may be empty. */
+    static Phrase naming(Setting setting, String name) {
+        return new Mention(setting, new Wording.Value(name, true));
+    }
+
+    /** Lists those of the settings that a front end has, as in {@code --text-column and --label-column}. */
+    static Phrase list(Setting... settings) {
+        return new Clauses(" and ", Stream.of(settings).map(Phrase::of).toList());
+    }
+
     /** Returns the phrase without words. */
     static Phrase none() {
         return new Words("");
     }
 
-    /** Refers to settings, as in {@code see --text-column and --label-column}. */
-    static Phrase see(Phrase... settings) {
-        return of("see ").plus(clauses(" and ", settings));
+    /** Refers to settings, as in {@code see --text-column}. */
+    static Phrase see(Setting... settings) {
+        return of("see ").plus(list(settings));
     }
 
     /** Joins the clauses that have words in a front end, and leaves out the others. */
@@ -52,13 +75,15 @@ public sealed interface Phrase extends Serializable
         return new Sequence(this, next);
     }
 
+    /** Appends the name of a setting. */
+    default Phrase plus(Setting setting) {
+        return plus(of(setting));
+    }
+
     /** Appends a text. */
     default Phrase plus(String text) {
         return plus(of(text));
     }
-
-    /** The value of a setting, and whether it is a name from the user's data. */
-    record Value(String text, boolean isName) implements Serializable {}
 
     /** Plain text. */
     record Words(String text) implements Phrase {
@@ -68,11 +93,11 @@ public sealed interface Phrase extends Serializable
         }
     }
 
-    /** A setting with a value. */
-    record Assignment(Setting setting, Value value) implements Phrase {
+    /** A setting, with or without a value. */
+    record Mention(Setting setting, Wording.@Nullable Value value) implements Phrase {
         @Override
         public Optional<String> in(Wording wording) {
-            return wording.name(setting, Optional.of(value));
+            return wording.name(setting, Optional.ofNullable(value));
         }
     }
 

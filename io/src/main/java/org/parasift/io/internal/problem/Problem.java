@@ -62,7 +62,7 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
     }
 
     /** Returns a copy whose remedy refers to settings. */
-    public Problem see(Phrase... settings) {
+    public Problem see(Setting... settings) {
         return withRemedy(Phrase.see(settings));
     }
 

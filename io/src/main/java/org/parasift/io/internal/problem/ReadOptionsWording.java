@@ -11,8 +11,8 @@ public final class ReadOptionsWording implements Wording {
     private ReadOptionsWording() {}
 
     @Override
-    public Optional<String> name(Setting setting, Optional<Phrase.Value> value) {
-        Optional<String> text = value.map(Phrase.Value::text);
+    public Optional<String> name(Setting setting, Optional<Value> value) {
+        Optional<String> text = value.map(Value::text);
         Optional<String> string = text.map(Quoting::literal);
         Optional<String> constant = text.map(keyword -> keyword.toUpperCase(Locale.ROOT));
         return switch (setting) {

@@ -69,7 +69,7 @@ final class FileArticles extends DocumentReader {
             } catch (OutOfMemoryError e) {
                 // This file's memory is collectable by now, and the others may need less.
                 documents.clear();
-                throw new ProblemException(Problem.of("out of memory").withRemedy(Setting.LARGER_HEAP));
+                throw new ProblemException(Problem.of("out of memory").withRemedy(Phrase.LARGER_HEAP));
             }
         }
         return documents.poll();
@@ -227,7 +227,7 @@ final class FileArticles extends DocumentReader {
             Origin origin = new Origin(name, "", format, mark, encoding);
             String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
-                Phrase remedy = Setting.INPUT_FORMAT.with("text").plus(" keeps it");
+                Phrase remedy = Phrase.of(Setting.INPUT_FORMAT, "text").plus(" keeps it");
                 notices.add(Problem.of("HTML converted to text").withRemedy(remedy), InputFiles.shown(name));
             }
             if (!plain.equals(piece) || !articles.isEmpty()) {

@@ -14,6 +14,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.EncodedInput;
@@ -206,10 +207,12 @@ final class FormatDetector {
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty()
                 && headers(start, options).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
+            Phrase formats = Phrase.clauses(
+                    " and ", Phrase.of(Setting.INPUT_FORMAT, "csv"), Phrase.of(Setting.INPUT_FORMAT, "text"));
             throw new MalformedDataException(
                     0,
                     Problem.of("a file that may be a table", "a text")
-                            .see(Setting.INPUT_FORMAT.with("csv"), Setting.INPUT_FORMAT.with("text")));
+                            .withRemedy(Phrase.of("see ").plus(formats)));
         }
         return known;
     }

@@ -258,7 +258,7 @@ public final class ArticleFields {
                 : "rows that share a value in " + column + ", such as " + quote(values.example);
         Phrase choice = option(values.conflict.filter(_ -> !isId).orElse(name(field)))
                 .plus(" to join them, or ")
-                .plus(Setting.ARTICLE_COLUMN.naming(""))
+                .plus(Phrase.naming(Setting.ARTICLE_COLUMN, ""))
                 .plus(" to keep them separate");
         Problem problem = Problem.of(found + ", may be paragraphs of one article or separate texts")
                 .withRemedy(Phrase.of("use ").plus(choice));
@@ -279,8 +279,8 @@ public final class ArticleFields {
         boolean needsOrder = column.equals(Field.ARTICLE.usual())
                 && names.containsKey(Field.PARAGRAPH)
                 && (isLabelled || !isNumbered);
-        Phrase article = Setting.ARTICLE_COLUMN.naming(column);
-        return needsOrder ? Phrase.together(List.of(article, Setting.PARAGRAPH_COLUMN.naming(""))) : article;
+        Phrase article = Phrase.naming(Setting.ARTICLE_COLUMN, column);
+        return needsOrder ? Phrase.together(List.of(article, Phrase.naming(Setting.PARAGRAPH_COLUMN, ""))) : article;
     }
 
     private void warn(String cause, String place) {

@@ -44,10 +44,7 @@ public record DataRecord(
 
     /** Returns all fields of any record as the cells of a row. */
     public static TableRow asRow(SourceRecord source) {
-        return switch (source) {
-            case TableRow row -> row;
-            case JsonRecord json -> json.asRow();
-        };
+        return source instanceof JsonRecord json ? json.asRow() : (TableRow) source;
     }
 
     /** Returns the object, if the record is JSON. */

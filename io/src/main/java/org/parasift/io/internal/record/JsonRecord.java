@@ -1,7 +1,7 @@
 package org.parasift.io.internal.record;
 
 /** A record of a JSON file. */
-public sealed interface JsonRecord extends SourceRecord permits JsonObject, BrokenJson {
+public interface JsonRecord extends SourceRecord {
     /** Returns the top-level fields as the cells of a row. */
     TableRow asRow();
 

@@ -16,15 +16,13 @@ public final class RecordCells {
      */
     public static Map<String, String> of(SourceRecord record) {
         Map<String, String> cells = new LinkedHashMap<>();
-        switch (record) {
-            case JsonObject object -> addMembers("", JsonSyntax.exactTree(object.withKey(object.line())), cells);
-            case TableRow row -> {
-                List<String> names = row.header().keys();
-                for (int i = 0; i < names.size(); i++) {
-                    cells.put(names.get(i), row.cell(i));
-                }
+        if (record instanceof JsonObject object) {
+            addMembers("", JsonSyntax.exactTree(object.withKey(object.line())), cells);
+        } else if (record instanceof TableRow row) {
+            List<String> names = row.header().keys();
+            for (int i = 0; i < names.size(); i++) {
+                cells.put(names.get(i), row.cell(i));
             }
-            case BrokenJson _ -> {}
         }
         return cells;
     }

@@ -3,10 +3,11 @@ package org.parasift.io.internal.record;
 import java.nio.charset.Charset;
 
 /**
- * A record with all its fields, as its file has them. A record from CSV, TSV or JSON also knows its excerpt of the
- * file, which writers copy with edits. The excerpts of a file's records add up to the file.
+ * A record with all its fields, as its file has them: a {@code TableRow} or a {@code JsonRecord}.
+ * A record from CSV, TSV or JSON also knows its excerpt of the file, which
+ * writers copy with edits. The excerpts of a file's records add up to the file.
  */
-public sealed interface SourceRecord permits TableRow, JsonRecord {
+public interface SourceRecord {
 
     /** Returns the value of the text field, before any markup is removed. */
     String text();

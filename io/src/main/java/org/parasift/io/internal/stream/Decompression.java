@@ -229,7 +229,7 @@ public final class Decompression {
             }
             if (trouble instanceof MemoryLimitException xz) {
                 Phrase remedy =
-                        Phrase.clauses(", or ", Phrase.of("decompress the file with xz -d"), Setting.LARGER_HEAP);
+                        Phrase.clauses(", or ", Phrase.of("decompress the file with xz -d"), Phrase.LARGER_HEAP);
                 String cause = "an xz dictionary of " + xz.getMemoryNeeded() / 1024 + " MB, more than half the heap";
                 return new ProblemException(Problem.of(cause).withRemedy(remedy), CommandLineWording.OPTIONS, trouble);
             }

@@ -26,7 +26,7 @@ public final class TextDecoder {
     public static final Phrase NAME_CHARSET = Phrase.clauses(
             ", or ",
             Phrase.of("convert the file"),
-            Phrase.of("name its charset, as in ").plus(Setting.ENCODING.with("windows-1252")));
+            Phrase.of("name its charset, as in ").plus(Phrase.of(Setting.ENCODING, "windows-1252")));
 
     private static final Phrase REPLACE = Phrase.of("replace them with ").plus(Setting.LENIENT);
 

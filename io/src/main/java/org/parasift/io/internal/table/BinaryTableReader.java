@@ -88,7 +88,8 @@ public final class BinaryTableReader extends DataReader {
         Problem unlike =
                 Problem.of(found + " in sheet " + Quoting.quote(table.sheet), expected + ", as in the first sheet");
         return new MalformedDataException(
-                0, unlike.withRemedy(Setting.ARTICLE_COLUMN.naming("").plus(" reads all rows as separate texts")));
+                0,
+                unlike.withRemedy(Phrase.naming(Setting.ARTICLE_COLUMN, "").plus(" reads all rows as separate texts")));
     }
 
     @Override

@@ -166,10 +166,10 @@ final class ColumnNumbers {
             return problem;
         }
         Phrase label = fields.isWanted(Field.LABEL)
-                ? Setting.LABEL_COLUMN.with(first.size() == 2 ? String.valueOf(2 - text) : "N")
+                ? Phrase.of(Setting.LABEL_COLUMN, first.size() == 2 ? String.valueOf(2 - text) : "N")
                 : Phrase.none();
         Phrase numbers = Phrase.of("for a table without a header, give column numbers: ")
-                .plus(Phrase.together(List.of(Setting.TEXT_COLUMN.with(String.valueOf(text + 1)), label)));
+                .plus(Phrase.together(List.of(Phrase.of(Setting.TEXT_COLUMN, String.valueOf(text + 1)), label)));
         return problem.withRemedy(Phrase.clauses("; ", problem.remedy(), numbers));
     }
 

@@ -14,6 +14,7 @@ import org.parasift.io.internal.field.FieldBinding;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -79,8 +80,7 @@ final class TableColumns {
         int number = FieldNames.number(options.fields().name(field));
         if (number >= 0 && number != column + 1) {
             notices.add(
-                    Problem.of(field.setting()
-                            .with(String.valueOf(number))
+                    Problem.of(Phrase.of(field.setting(), String.valueOf(number))
                             .plus(" selects the column with that name in the header")),
                     options.name());
         }

@@ -85,13 +85,14 @@ final class JsonOutput implements RecordWriter {
         Optional<String> value = edit.omits() ? Optional.empty() : Optional.of(value(document, index, edit, mode));
         return () -> {
             hasLastRecord = excerpt.place() != JsonExcerpt.Place.OTHER;
-            return switch (record) {
-                case BrokenJson broken -> frames.replace(broken.in(excerpt), mode, value.orElseThrow());
-                case JsonObject object
-                when mode != Mode.RECORDS && object.tableRow().isPresent() ->
-                    addRow(object.tableRow().get(), excerpt, mode, value);
-                case JsonObject _ -> frames.add(excerpt, mode, value);
-            };
+            if (record instanceof BrokenJson broken) {
+                return frames.replace(broken.in(excerpt), mode, value.orElseThrow());
+            }
+            return record instanceof JsonObject object
+                            && mode != Mode.RECORDS
+                            && object.tableRow().isPresent()
+                    ? addRow(object.tableRow().get(), excerpt, mode, value)
+                    : frames.add(excerpt, mode, value);
         };
     }
 

@@ -305,8 +305,8 @@ final class RegularTable {
         if (!values.isEmpty()) {
             String column = "column "
                     + MalformedDataException.quote(values.keySet().iterator().next());
-            Phrase remedy =
-                    Phrase.of("read from a file instead of a pipe, or use ").plus(Setting.OUTPUT_FORMAT.with("jsonl"));
+            Phrase remedy = Phrase.of("read from a file instead of a pipe, or use ")
+                    .plus(Phrase.of(Setting.OUTPUT_FORMAT, "jsonl"));
             Problem problem =
                     Problem.of(column, "only the columns of the first record").withRemedy(remedy);
             throw InputFiles.invalid(

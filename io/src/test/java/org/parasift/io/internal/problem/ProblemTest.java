@@ -28,7 +28,7 @@ class ProblemTest {
     @Test
     void theUsersTextIsNeverTakenForAnOption() {
         Problem problem = Problem.of("label --lenient; see --text-column")
-                .withRemedy(Setting.TEXT_COLUMN.naming("--lenient").plus(" reads that"))
+                .withRemedy(Phrase.naming(Setting.TEXT_COLUMN, "--lenient").plus(" reads that"))
                 .at("see --from text.csv");
         assertThat(problem.in(ReadOptionsWording.JAVA))
                 .isEqualTo("see --from text.csv: label --lenient; see --text-column"
@@ -46,8 +46,8 @@ class ProblemTest {
 
     @Test
     void optionsThatBelongTogetherCanBeCopied() {
-        Phrase both =
-                Phrase.together(List.of(Setting.ARTICLE_COLUMN.naming("url"), Setting.PARAGRAPH_COLUMN.naming("")));
+        Phrase both = Phrase.together(
+                List.of(Phrase.naming(Setting.ARTICLE_COLUMN, "url"), Phrase.naming(Setting.PARAGRAPH_COLUMN, "")));
         assertThat(both.text(CommandLineWording.OPTIONS)).isEqualTo("--article-column 'url' --paragraph-column \"\"");
         assertThat(both.text(ReadOptionsWording.JAVA))
                 .isEqualTo("ReadOptions.withArticle(\"url\") and ReadOptions.withParagraph(\"\")");
@@ -63,7 +63,7 @@ class ProblemTest {
 
     @Test
     void aCauseIsNeverLeftOut() {
-        Problem problem = Problem.of(Setting.TEXT_COLUMN.with("2").plus(" selects a name"));
+        Problem problem = Problem.of(Phrase.of(Setting.TEXT_COLUMN, "2").plus(" selects a name"));
         assertThat(problem.in(Wording.NO_SETTINGS)).isEqualTo("--text-column 2 selects a name");
         assertThat(problem.mentionsSetting()).isTrue();
         assertThat(Problem.of("see --lenient").mentionsSetting()).isFalse();

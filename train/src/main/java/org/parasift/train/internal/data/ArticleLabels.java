@@ -12,8 +12,9 @@ public final class ArticleLabels {
     public static final String OFF_TOPIC = "off-topic";
 
     /** Says how a table of whole articles is used. Without a starting model, it trains a classifier as any other does. */
-    public static final Phrase ADVICE =
-            Phrase.of("use ").plus(Setting.STARTING_MODEL.with("built-in")).plus(" to correct the topic filter");
+    public static final Phrase ADVICE = Phrase.of("use ")
+            .plus(Phrase.of(Setting.STARTING_MODEL, "built-in"))
+            .plus(" to correct the topic filter");
 
     private static final List<String> TOPICS = List.of("on-topic", OFF_TOPIC);
     private static final String SPAM = "spam";

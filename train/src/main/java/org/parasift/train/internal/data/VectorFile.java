@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
@@ -181,7 +180,7 @@ public final class VectorFile {
     private void requireMemory() {
         if (words.size() * ((long) dimensions * BYTES_PER_VALUE + BYTES_PER_WORD) > heap) {
             Phrase remedy =
-                    Phrase.clauses(", or ", Setting.LARGER_HEAP, Phrase.of("use only the first lines of the file"));
+                    Phrase.clauses(", or ", Phrase.LARGER_HEAP, Phrase.of("use only the first lines of the file"));
             Problem problem = Problem.of("too many vectors for a heap of " + (heap >> 20) + " MB")
                     .withRemedy(remedy);
             throw CorpusChecks.invalid(name, line, problem, JavaWording.FILES);

@@ -78,7 +78,7 @@ public record TrainingOptions(
                     corpus,
                     Problem.of("no article has a site")
                             .expecting(Phrase.of("a site column, which ")
-                                    .plus(Setting.HELD_OUT.with("site"))
+                                    .plus(Phrase.of(Setting.HELD_OUT, "site"))
                                     .plus(" requires")));
         }
         return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);

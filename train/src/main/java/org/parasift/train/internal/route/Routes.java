@@ -206,10 +206,10 @@ public final class Routes {
                 .count();
         if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
             String found = counts.size() + " labels for " + rows.size() + " rows, as in a column of ids";
-            Phrase columns = Phrase.clauses(" and ", Setting.LABEL_COLUMN, Setting.TEXT_COLUMN);
+            Phrase columns = Phrase.list(Setting.LABEL_COLUMN, Setting.TEXT_COLUMN);
+            Phrase remedy = Phrase.of("see ").plus(Phrase.clauses(", or ", columns, Phrase.of(Setting.ANYWAY)));
             throw CorpusChecks.invalid(
-                    data.corpus(),
-                    Problem.of(found, "several rows per label").see(Phrase.clauses(", or ", columns, Setting.ANYWAY)));
+                    data.corpus(), Problem.of(found, "several rows per label").withRemedy(remedy));
         }
     }
 

@@ -84,7 +84,7 @@ record ScratchRoute(TrainingData data, TrainingOptions options, Phrase reason) i
             steps.add(Phrase.of("merge the labels into two"));
         }
         if (CleaningLabels.of(labels, named).isEmpty()) {
-            steps.add(Phrase.of("train with ").plus(Setting.DROP_LABEL.with(dropped.getFirst())));
+            steps.add(Phrase.of("train with ").plus(Phrase.of(Setting.DROP_LABEL, dropped.getFirst())));
         }
         options.scratchOption().ifPresent(option -> steps.add(Phrase.of("omit " + option)));
         Phrase remedy = Phrase.of("For one that cleans articles safely, ")

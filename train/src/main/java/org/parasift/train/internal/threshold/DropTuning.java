@@ -11,6 +11,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
@@ -110,7 +111,7 @@ public record DropTuning(
         return CorpusChecks.invalid(
                 corpus,
                 Problem.of("the model was trained on " + seen, "unseen " + rows)
-                        .withRemedy(Setting.ANYWAY.plus(" tunes on these without a guarantee")));
+                        .withRemedy(Phrase.of(Setting.ANYWAY).plus(" tunes on these without a guarantee")));
     }
 
     private static Tuning recounted(Tuning tuning, Model old, List<Prediction> predictions) {

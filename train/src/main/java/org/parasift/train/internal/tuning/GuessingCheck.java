@@ -63,7 +63,7 @@ public final class GuessingCheck {
     }
 
     private static Problem causes(int labels, long rows) {
-        Phrase columns = Phrase.clauses(" and ", Setting.TEXT_COLUMN, Setting.LABEL_COLUMN);
+        Phrase columns = Phrase.list(Setting.TEXT_COLUMN, Setting.LABEL_COLUMN);
         if (labels > 2 && 2L * labels > rows) {
             String cause =
                     "There are " + labels + " labels for " + rows + " rows, so the texts and labels may be swapped.";

@@ -1,7 +1,6 @@
 package org.parasift.train.internal.wording;
 
 import java.util.Optional;
-import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.problem.Wording;
@@ -14,7 +13,7 @@ public enum JavaWording implements Wording {
     LISTS;
 
     @Override
-    public Optional<String> name(Setting setting, Optional<Phrase.Value> value) {
+    public Optional<String> name(Setting setting, Optional<Value> value) {
         Optional<String> string = value.map(given -> Quoting.literal(given.text()));
         return switch (setting) {
             case DROP_LABEL -> method("Training.dropLabels", string);

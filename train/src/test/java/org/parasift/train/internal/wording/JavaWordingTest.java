@@ -32,7 +32,8 @@ class JavaWordingTest {
     @ParameterizedTest
     @EnumSource(Setting.class)
     void everyMethodThatIsAdvisedExists(Setting setting) {
-        String advice = setting.text(JavaWording.FILES) + " " + setting.text(ReadOptionsWording.JAVA);
+        String advice = Phrase.of(setting).text(JavaWording.FILES) + " "
+                + Phrase.of(setting).text(ReadOptionsWording.JAVA);
         assertThat(advice).doesNotContain("--");
         for (Matcher call = CALL.matcher(advice); call.find(); ) {
             assertThat(TYPES.get(call.group(1)).getMethods())
@@ -43,8 +44,9 @@ class JavaWordingTest {
 
     @Test
     void valuesBecomeArguments() {
-        assertThat(Setting.DROP_LABEL.with("ad").text(JavaWording.FILES)).isEqualTo("Training.dropLabels(\"ad\")");
-        assertThat(Setting.ENCODING.with("windows-1252").text(JavaWording.FILES))
+        assertThat(Phrase.of(Setting.DROP_LABEL, "ad").text(JavaWording.FILES))
+                .isEqualTo("Training.dropLabels(\"ad\")");
+        assertThat(Phrase.of(Setting.ENCODING, "windows-1252").text(JavaWording.FILES))
                 .isEqualTo("CorpusOptions.withEncoding(Charset.forName(\"windows-1252\"))");
     }
 
