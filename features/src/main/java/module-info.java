@@ -15,6 +15,7 @@ module org.parasift.features {
     exports org.parasift.features.internal.learned;
     exports org.parasift.features.internal.network;
     exports org.parasift.features.internal.page;
+    exports org.parasift.features.internal.pool;
     exports org.parasift.features.internal.recipe;
     exports org.parasift.features.internal.sparse;
     exports org.parasift.features.internal.topic;

@@ -311,7 +311,7 @@ public final class ParagraphClassifier {
 
     /**
      * Bypasses the topic filter, so that each paragraph gets its own boilerplate result. {@link #topic} still reports the
-     * topic. This is cheap enough to call for each article, and reuses the scores of the text that this thread classified last.
+     * topic. This is cheap enough to call for each article, and usually reuses the scores of the text classified last.
      *
      * @return a classifier that predicts as {@link Model#anySubject()} does; its {@link #model()} is unchanged
      */

@@ -1,10 +1,11 @@
 package org.parasift.features;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.IdfTable;
@@ -21,9 +22,7 @@ public final class FeatureExtractor {
     /** The buffers for the methods that return new vectors. */
     private record Scratch(Page page, FeatureVector vector) {}
 
-    @SuppressWarnings("ThreadLocalUsage") // the buffers are freed with their extractor
-    private final ThreadLocal<Scratch> scratch =
-            ThreadLocal.withInitial(() -> new Scratch(new Page(), new FeatureVector()));
+    private final ScratchPool<Scratch> scratch = new ScratchPool<>(() -> new Scratch(new Page(), new FeatureVector()));
 
     private final Recipe recipe;
     private final @Nullable IdfTable idf;
@@ -46,9 +45,11 @@ public final class FeatureExtractor {
      * @return a new vector of the features whose value is not 0
      */
     public FeatureVector extract(String text) {
-        Scratch buffers = scratch.get();
-        buffers.page().open(Objects.requireNonNull(text, "text"), tokenizer());
-        return newVector(buffers, 0);
+        Objects.requireNonNull(text, "text");
+        return scratch.use(buffers -> {
+            buffers.page().open(text, tokenizer());
+            return newVector(buffers, 0);
+        });
     }
 
     /**
@@ -58,13 +59,13 @@ public final class FeatureExtractor {
      * @return a new vector for each paragraph, of the features whose value is not 0
      */
     public List<FeatureVector> extract(Article article) {
-        Scratch buffers = scratch.get();
-        buffers.page().open(Objects.requireNonNull(article, "article"), tokenizer());
-        List<FeatureVector> vectors = new ArrayList<>();
-        for (int paragraph = 0; paragraph < article.paragraphs().size(); paragraph++) {
-            vectors.add(newVector(buffers, paragraph));
-        }
-        return List.copyOf(vectors);
+        Objects.requireNonNull(article, "article");
+        return scratch.use(buffers -> {
+            buffers.page().open(article, tokenizer());
+            return IntStream.range(0, article.paragraphs().size())
+                    .mapToObj(paragraph -> newVector(buffers, paragraph))
+                    .toList();
+        });
     }
 
     private FeatureVector newVector(Scratch buffers, int paragraph) {

@@ -8,25 +8,28 @@ import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NewsEngine;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.features.internal.family.FeatureColumns;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.Article;
 
 /**
- * A model with the options that apply to all articles, and the buffers of the threads that use it. It knows nothing about any
+ * A model with the options that apply to all articles, and the buffers of the calls to it. It knows nothing about any
  * one article. Immutable and thread-safe; a new model needs new buffers, so create one and share it.
  */
 public final class ArticleClassifier {
     private final ModelImpl model;
-    private final Analyzers analyzers;
+    private final ScratchPool<Analyzer> analyzers;
     private final MarkupSetting markup;
     private final @Nullable FeatureColumns featureColumns;
 
     /** The settings of an article without a site or a title. */
     private final ArticleSettings defaults;
 
-    private ArticleClassifier(ModelImpl model, Analyzers analyzers, MarkupSetting markup, ArticleSettings defaults) {
+    private ArticleClassifier(
+            ModelImpl model, ScratchPool<Analyzer> analyzers, MarkupSetting markup, ArticleSettings defaults) {
         this.model = model;
         this.analyzers = analyzers;
         this.markup = markup;
@@ -37,10 +40,10 @@ public final class ArticleClassifier {
     /** Creates a classifier that reads the markup of pages only if the model asks for it. */
     public static ArticleClassifier of(Model model) {
         ModelImpl own = ModelImpl.of(model);
-        return of(own, new Analyzers(own.pipeline()::analyzer));
+        return of(own, new ScratchPool<>(own.pipeline()::analyzer));
     }
 
-    static ArticleClassifier of(ModelImpl model, Analyzers analyzers) {
+    static ArticleClassifier of(ModelImpl model, ScratchPool<Analyzer> analyzers) {
         MarkupSetting markup = model.metadata().options().usesMarkup() ? MarkupSetting.BUILT_IN : MarkupSetting.IGNORED;
         return new ArticleClassifier(model, analyzers, markup, ArticleSettings.DEFAULT);
     }
@@ -55,14 +58,14 @@ public final class ArticleClassifier {
 
     /** Returns a copy with another model and the same options. */
     public ArticleClassifier with(ModelImpl other) {
-        return new ArticleClassifier(other, new Analyzers(other.pipeline()::analyzer), markup, defaults);
+        return new ArticleClassifier(other, new ScratchPool<>(other.pipeline()::analyzer), markup, defaults);
     }
 
     public ArticleClassifier with(MarkupSetting other) {
         return new ArticleClassifier(model, analyzers, other, defaults);
     }
 
-    /** Returns a copy that bypasses the topic filter. It shares the buffers, and so reuses the last scores of each thread. */
+    /** Returns a copy that bypasses the topic filter. It shares the buffers, and so can reuse the last scores. */
     public ArticleClassifier anyTopic() {
         return new ArticleClassifier(model, analyzers, markup, defaults.withAnyTopic(true));
     }

@@ -29,16 +29,17 @@ import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * Computes the results of one model for one article, on demand. Consecutive requests on a thread share one analysis.
+ * Computes the results of one model for one article, on demand. Consecutive requests usually share one analysis.
  * Thread-safe.
  */
 public final class ArticleScoring {
     private final ModelImpl model;
-    private final Analyzers analyzers;
+    private final ScratchPool<Analyzer> analyzers;
     private final ArticleSettings settings;
     private final MarkupSetting markup;
     private final ArticleContext context;
@@ -58,7 +59,7 @@ public final class ArticleScoring {
 
     ArticleScoring(
             ModelImpl model,
-            Analyzers analyzers,
+            ScratchPool<Analyzer> analyzers,
             ArticleSettings settings,
             MarkupSetting markup,
             ArticleContext context) {
@@ -110,7 +111,7 @@ public final class ArticleScoring {
 
     /** Returns the scoring of the same article by another model. It allocates its own buffers, so it is slow. */
     public ArticleScoring with(ModelImpl other) {
-        return new ArticleScoring(other, new Analyzers(other.pipeline()::analyzer), settings, markup, context);
+        return new ArticleScoring(other, new ScratchPool<>(other.pipeline()::analyzer), settings, markup, context);
     }
 
     /** Returns the scoring of single texts with this article's site and title. */

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.text.LabelList;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -19,10 +20,10 @@ import org.parasift.text.ParagraphSplitter;
 /** Classifies and explains texts that stand alone, each as one paragraph. Tags are ordinary text. Immutable and thread-safe. */
 public final class TextScoring {
     private final ModelImpl model;
-    private final Analyzers analyzers;
+    private final ScratchPool<Analyzer> analyzers;
     private final ArticleSettings settings;
 
-    TextScoring(ModelImpl model, Analyzers analyzers, ArticleSettings settings) {
+    TextScoring(ModelImpl model, ScratchPool<Analyzer> analyzers, ArticleSettings settings) {
         this.model = model;
         this.analyzers = analyzers;
         this.settings = settings;

@@ -16,6 +16,7 @@ import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.ParagraphSplitter;
 
 class ArticleAnalysisTest {
@@ -35,9 +36,9 @@ class ArticleAnalysisTest {
     private int requests;
 
     /** Counts the requests, and caches nothing between them. */
-    private final Analyzers analyzers = new Analyzers(model.pipeline()::analyzer) {
+    private final ScratchPool<Analyzer> analyzers = new ScratchPool<>(model.pipeline()::analyzer) {
         @Override
-        <T> T use(Function<Analyzer, T> task) {
+        public <T> T use(Function<Analyzer, T> task) {
             requests++;
             return task.apply(model.pipeline().analyzer());
         }

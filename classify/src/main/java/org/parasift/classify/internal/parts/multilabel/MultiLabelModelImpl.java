@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelModel;
@@ -33,6 +34,7 @@ import org.parasift.classify.internal.parts.words.WeightRanking;
 import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.recipe.TextTerms;
@@ -57,8 +59,8 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     private final SortedMap<String, String> manifest;
     private final List<String> selfCheckTexts;
     private final Optional<StrongestTerms> strongest;
-    private final ThreadLocal<Scratch> scratch =
-            ThreadLocal.withInitial(() -> new Scratch(new AnalyzedPage(), new FeatureBuffer()));
+    private final ScratchPool<Scratch> scratch =
+            new ScratchPool<>(() -> new Scratch(new AnalyzedPage(), new FeatureBuffer()));
 
     private record Scratch(AnalyzedPage page, FeatureBuffer features) {}
 
@@ -200,7 +202,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     /** Returns the score of each label for a text. Its columns are requested only if the model has feature columns. */
     public double[] scores(String text, Supplier<Map<String, String>> columns) {
-        return weights.scores(extract(text, cells(columns)).features());
+        return withFeatures(text, cells(columns), open -> weights.scores(open.features()));
     }
 
     private Map<String, String> cells(Supplier<Map<String, String>> columns) {
@@ -220,18 +222,21 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
     public List<Reason> reasons(String text, Supplier<Map<String, String>> columns, int label) {
-        Scratch open = extract(text, cells(columns));
-        double score = weights.scores(open.features())[label];
-        TextTerms terms = new TextTerms(extractor, open.page(), 0, weights::has);
-        return LinearReasons.of(terms, weights.bias(label), weights.of(label), score);
+        return withFeatures(text, cells(columns), open -> {
+            double score = weights.scores(open.features())[label];
+            TextTerms terms = new TextTerms(extractor, open.page(), 0, weights::has);
+            return LinearReasons.of(terms, weights.bias(label), weights.of(label), score);
+        });
     }
 
-    private Scratch extract(String text, Map<String, String> cells) {
-        Scratch own = scratch.get();
-        own.page().open(ParagraphSplitter.trim(text), extractor.tokenizer());
-        own.page().setCells(cells);
-        extractor.extract(own.page(), 0, own.features());
-        return own;
+    /** Passes on the features of a text, which are valid during the call. */
+    private <T> T withFeatures(String text, Map<String, String> cells, Function<Scratch, T> reader) {
+        return scratch.use(own -> {
+            own.page().open(ParagraphSplitter.trim(text), extractor.tokenizer());
+            own.page().setCells(cells);
+            extractor.extract(own.page(), 0, own.features());
+            return reader.apply(own);
+        });
     }
 
     @Override
@@ -313,8 +318,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     }
 
     private double[] probabilities(String text) {
-        return Arrays.stream(weights.scores(extract(text, Map.of()).features()))
-                .map(this::probability)
-                .toArray();
+        double[] scores = withFeatures(text, Map.of(), open -> weights.scores(open.features()));
+        return Arrays.stream(scores).map(this::probability).toArray();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.features.internal.learned.LineMemory;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -33,7 +34,7 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
     /** Short lines, such as menu items, say little about whether two articles tell the same story. */
     private static final int WEIGHTLESS_CHARS = 30;
 
-    private static final ThreadLocal<TemplateKeys> KEYS = ThreadLocal.withInitial(TemplateKeys::new);
+    private static final ScratchPool<TemplateKeys> KEYS = new ScratchPool<>(TemplateKeys::new);
     private static final Match[] MATCHES = Match.values();
 
     /**
@@ -58,6 +59,10 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
 
     /** Hashes the lines of an article, given its site's name or URL. */
     public static ArticleLines of(String site, Article article) {
+        return KEYS.use(keys -> of(site, article, keys));
+    }
+
+    private static ArticleLines of(String site, Article article, TemplateKeys keys) {
         String name = SiteNames.normalize(site);
         long siteKey = LineMemory.siteKey(name);
         long total = 0;
@@ -65,7 +70,7 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
             total += paragraph.length();
         }
         VisibleWords visible = new VisibleWords(article);
-        TemplateKeys keys = KEYS.get();
+
         Map<Long, Line> lines = new LinkedHashMap<>();
         long before = 0;
         for (Paragraph paragraph : article.paragraphs()) {

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
@@ -27,7 +28,7 @@ public final class MinHash {
     private static final int[] MULTIPLIERS =
             new Random(1).ints(FUNCTIONS).map(number -> number | 1).toArray();
 
-    private static final ThreadLocal<Tokens> WORDS = ThreadLocal.withInitial(Tokens::new);
+    private static final ScratchPool<Tokens> WORDS = new ScratchPool<>(Tokens::new);
 
     private final long[] bands = new long[BANDS];
 
@@ -40,7 +41,10 @@ public final class MinHash {
 
     /** Returns the signature of a text, or empty if the text is too short to count as a copy. Thread-safe. */
     public static Optional<MinHash> of(String text) {
-        Tokens words = WORDS.get();
+        return WORDS.use(words -> of(text, words));
+    }
+
+    private static Optional<MinHash> of(String text, Tokens words) {
         words.clear();
         String compared = ComparedText.of(text);
         Tokenizer.standard().tokenize(compared, 0, compared.length(), words);
