@@ -33,7 +33,8 @@ import org.parasift.text.ParagraphSplitter;
  * <ul>
  *   <li>The built-in cleaner also <strong>empties articles that are not about geopolitics</strong>. Call {@link #anyTopic()} to
  *       remove only boilerplate, or check {@link CleanedArticle#isDroppedAsOffTopic()}.
- *   <li>HTML requires {@code parasift-io}. Without it, {@link #clean(String)} refuses a string of HTML.
+ *   <li>HTML requires {@code parasift-io}. Without it, {@link #clean(String)} refuses a page, or a string with blocks
+ *       such as {@code <p>}. It treats inline tags such as {@code <b>} as text.
  *   <li>The model can remove story text by mistake. {@link #keep}, {@link #keepAtLeast} and {@link #dropThreshold} limit that.
  * </ul>
  *
@@ -93,7 +94,7 @@ public final class ArticleCleaner {
      *
      * @param text the whole article; blank text is returned unchanged
      * @return the cleaned text, the removed spans and the outcome; for HTML, offsets refer to the visible text
-     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the text has HTML blocks and {@code parasift-io} is absent
      */
     public CleanedArticle clean(String text) {
         return HtmlStrings.page(text)

@@ -87,7 +87,7 @@ public final class MultiLabelClassifier {
      *
      * @param text the whole text; line breaks have no special meaning
      * @return the labels that apply, and the probabilities of all labels
-     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the text has HTML blocks and {@code parasift-io} is absent
      */
     public MultiLabelPrediction predict(String text) {
         return new MultiLabelPrediction(model, model.scores(HtmlStrings.text(text)));
@@ -133,7 +133,7 @@ public final class MultiLabelClassifier {
      *
      * @param texts the texts
      * @return one prediction per text, in order
-     * @throws IllegalArgumentException if a text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if a text has HTML blocks and {@code parasift-io} is absent
      */
     public List<MultiLabelPrediction> predictAll(List<String> texts) {
         return TextLists.map(texts, model.recipe(), this::predict);
@@ -145,7 +145,7 @@ public final class MultiLabelClassifier {
      * @param text the whole text
      * @param label the label
      * @return the contributions, starting with the bias; summed in this order, they equal the label's log-odds before calibration
-     * @throws IllegalArgumentException if the model has no such label, or the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the model has no such label, or the text has HTML blocks and {@code parasift-io} is absent
      */
     public List<Reason> explain(String text, String label) {
         return explain(text, Map.of(), label);

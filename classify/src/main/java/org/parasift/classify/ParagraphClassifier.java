@@ -107,7 +107,7 @@ public final class ParagraphClassifier {
      *
      * @param text the text, treated as one paragraph
      * @return the prediction
-     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the text has HTML blocks and {@code parasift-io} is absent
      */
     public Verdict classifyText(String text) {
         return delegate.texts().classify(HtmlStrings.text(text));
@@ -152,7 +152,7 @@ public final class ParagraphClassifier {
      *
      * @param texts the texts
      * @return one prediction per text, in order
-     * @throws IllegalArgumentException if a text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if a text has HTML blocks and {@code parasift-io} is absent
      */
     public List<Verdict> classifyTexts(List<String> texts) {
         return TextLists.map(texts, delegate.model().engine().recipe(), this::classifyText);
@@ -163,7 +163,7 @@ public final class ParagraphClassifier {
      *
      * @param text the text, treated as one paragraph
      * @return the prediction and the contributions to its score; a blank text has none
-     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the text has HTML blocks and {@code parasift-io} is absent
      */
     public Explanation explainText(String text) {
         return delegate.texts().explain(HtmlStrings.text(text));
@@ -187,7 +187,7 @@ public final class ParagraphClassifier {
      * @param text the text, treated as one paragraph
      * @param label the label that positive contributions support
      * @return the prediction and the contributions to that label's score; a blank text has none
-     * @throws IllegalArgumentException if the model has no such label, or the text is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the model has no such label, or the text has HTML blocks and {@code parasift-io} is absent
      */
     public Explanation explainText(String text, String label) {
         return delegate.texts().explain(HtmlStrings.text(text), label);

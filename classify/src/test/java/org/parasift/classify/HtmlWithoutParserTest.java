@@ -17,8 +17,8 @@ class HtmlWithoutParserTest {
             strings = {
                 "<!DOCTYPE html><title>Talks</title>The talks resumed.",
                 "<p>The talks resumed.</p>",
-                "The talks resumed.<br>Both sides attended.",
-                "Type `ls` | <b>now</b>"
+                "The <b>talks</b> resumed.<hr>Both sides attended.",
+                "Type `ls` | <div>now</div>"
             })
     void htmlIsRefusedUnlessItIsPassedAsAnArticle(String html) {
         assertThatIllegalArgumentException()
@@ -31,6 +31,28 @@ class HtmlWithoutParserTest {
         assertThat(cleaner.clean(ParagraphSplitter.split("", html)).text()).isEqualTo(html);
         assertThat(classifier.classifyText(ParagraphSplitter.split("", html)).label())
                 .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<b>in Cairo</b>",
+                "in <EM>Cairo</EM>",
+                "in Cairo<br>",
+                "in Cairo</i>",
+                "in <a href=\"https://news.example/cairo\">Cairo</a>",
+                "in <b>Cairo</b> (`</p>`)"
+            })
+    void aStrayInlineTagIsText(String place) {
+        String story = HandSetPass.article("The delegations will meet again " + place + " next week, officials said.");
+
+        assertThat(ArticleCleaner.builtIn()
+                        .clean(story + "\n\nFollow us on Twitter")
+                        .text()
+                        .strip())
+                .isEqualTo(story);
+        assertThat(classifier.classifyText(place))
+                .isEqualTo(classifier.classifyText(ParagraphSplitter.split("", place)));
     }
 
     @ParameterizedTest

@@ -10,13 +10,14 @@ public final class HtmlStrings {
     private HtmlStrings() {}
 
     /**
-     * Returns the visible text of HTML, and any other string as it is.
+     * Returns the visible text of HTML, and any other string as it is. Without {@code parasift-io}, inline tags are text.
      *
-     * @throws IllegalArgumentException if the string is HTML and {@code parasift-io} is absent
+     * @throws IllegalArgumentException if the string has HTML blocks and {@code parasift-io} is absent
      */
     public static String text(String value) {
         Objects.requireNonNull(value, "text");
-        return HtmlCheck.isHtml(value) ? parser().text(value) : value;
+        boolean isParsed = HtmlCheck.isHtml(value) && (Installed.PARSER.isPresent() || HtmlCheck.hasBlocks(value));
+        return isParsed ? parser().text(value) : value;
     }
 
     /**
