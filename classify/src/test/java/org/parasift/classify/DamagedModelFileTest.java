@@ -1,61 +1,148 @@
 package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.ModelSections;
 import org.parasift.classify.internal.model.SelfChecks;
+import org.parasift.classify.internal.parts.network.NetworkSection;
+import org.parasift.text.Article;
 
-/** Truncated, corrupted or inconsistent files are rejected with a clear message or read with little memory. */
+/** Truncated, corrupted or inconsistent files are rejected with a clear message or give a usable model in little memory. */
 class DamagedModelFileTest {
-    static Stream<Model> models() {
-        return Models.ofAllKinds();
+
+    private static final int HEADER = 12;
+
+    /** A tokenizer with other tailorings allocates about 4 MB, regardless of the file. */
+    private static final int MAX_ALLOCATION = 8_000_000;
+
+    /** Zeros that are further than this from any other byte are the inside of a table, and are not damaged. */
+    private static final int EDGE_OF_TABLE = 16;
+
+    private static final byte[] ZEROS = new byte[2 * EDGE_OF_TABLE];
+
+    private static final Path SEEDS = Path.of("src/test/resources/org/parasift/classify/ModelFileFuzzTestInputs/load");
+
+    private static final Article ARTICLE = Article.of(
+            "x", List.of("Troops leave Iraq", "Read more", "The talks went on in Geneva on Tuesday, officials said."));
+
+    /** A section of a file, from its tag at {@code start} to {@code end}, exclusive. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Section(String model, byte[] file, int start, int end) {
+        static List<Section> of(String model, byte[] file) {
+            List<Section> sections = new ArrayList<>();
+            for (int at = HEADER; at < file.length - 4; at = sections.getLast().end) {
+                sections.add(new Section(
+                        model, file, at, at + 8 + ByteBuffer.wrap(file).getInt(at + 4)));
+            }
+            return sections;
+        }
+
+        String tag() {
+            return new String(file, start, 4, StandardCharsets.ISO_8859_1);
+        }
+
+        /** Returns the offsets of the bytes to damage. */
+        int[] offsets() {
+            return IntStream.range(start, end).filter(at -> !isInsideTable(at)).toArray();
+        }
+
+        /** Returns the same with the header before the first section, and the checksum after the last. */
+        int[] offsetsWithFrame() {
+            return IntStream.range(start == HEADER ? 0 : start, end == file.length - 4 ? file.length : end)
+                    .filter(at -> !isInsideTable(at))
+                    .toArray();
+        }
+
+        private boolean isInsideTable(int at) {
+            int from = at - EDGE_OF_TABLE;
+            int to = at + EDGE_OF_TABLE;
+            return from >= start && to <= end && Arrays.equals(file, from, to, ZEROS, 0, ZEROS.length);
+        }
+
+        @Override
+        public String toString() {
+            return tag() + " of " + model;
+        }
     }
 
-    /** Ensures that the tests below damage every section and every variant of it. */
+    /** Lists the sections of all samples. A section that several tiny models share is listed once. */
+    static Stream<Section> sections() {
+        List<Section> samples = new ArrayList<>();
+        Models.ofAllKinds().forEach(model -> samples.addAll(Section.of(model.toString(), ModelSections.bytes(model))));
+        Set<ByteBuffer> seen = new HashSet<>();
+        TinyModels.all()
+                .forEach((name, model) -> Section.of(name, ModelSections.bytes(model)).stream()
+                        .filter(section ->
+                                seen.add(ByteBuffer.wrap(section.file, section.start, section.end - section.start)))
+                        .forEach(samples::add));
+        return samples.stream();
+    }
+
+    /** A new section needs a model in {@link TinyModels}. */
     @Test
-    void theModelsHaveEverySection() {
-        Set<String> tags = models().flatMap(model -> sectionTags(ModelSections.bytes(model)).stream())
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(tags)
-                .containsExactly(
-                        "CALI", "CTXT", "GOLD", "IDFS", "LABL", "LEXI", "LINE", "LINR", "MANI", "NAME", "POLI", "RECP",
-                        "RUNS", "TEXT", "TREE");
+    void everySectionThatTheReaderKnowsHasASample() {
+        assertThat(sections().map(Section::tag)).hasSameElementsAs(ModelSections.TAGS);
+    }
+
+    @Test
+    void theTinyModelsAreReadBackAndPredict() {
+        TinyModels.all().forEach((name, model) -> {
+            ModelImpl read = ModelSections.parse(ModelSections.bytes(model));
+            assertThat(ModelSections.bytes(read)).as(name).isEqualTo(ModelSections.bytes(model));
+            predict(read);
+        });
+    }
+
+    /** A seed is the file of a tiny model. {@code WORD}, which {@code TGHT} requires, has a table that is too large for one. */
+    @Test
+    void theFuzzSeedsHaveTheOtherSections() throws IOException {
+        List<String> tags = new ArrayList<>(List.of("WORD", "TGHT"));
+        try (DirectoryStream<Path> seeds = Files.newDirectoryStream(SEEDS, "*.psm")) {
+            for (Path seed : seeds) {
+                Section.of(seed.toString(), Files.readAllBytes(seed)).forEach(section -> tags.add(section.tag()));
+            }
+        }
+        assertThat(tags).containsAll(ModelSections.TAGS);
     }
 
     @ParameterizedTest
-    @MethodSource("models")
-    void truncatedAtEveryByte(Model model) {
-        byte[] bytes = ModelSections.bytes(model);
-        for (int size = 0; size < bytes.length; size++) {
-            byte[] part = Arrays.copyOf(bytes, size);
+    @MethodSource("sections")
+    void truncatedAtEveryByte(Section section) {
+        for (int size : section.offsetsWithFrame()) {
+            byte[] part = Arrays.copyOf(section.file, size);
             assertThatThrownBy(() -> ModelSections.parse(part)).isInstanceOf(ModelFormatException.class);
         }
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("models")
-    void everyByteFlipped(Model model) {
-        byte[] bytes = ModelSections.bytes(model);
-        for (int i = 0; i < bytes.length; i++) {
+    @MethodSource("sections")
+    void everyByteFlipped(Section section) {
+        for (int at : section.offsetsWithFrame()) {
             for (int flip : new int[] {1, 0x80, 0xFF}) {
-                byte[] other = bytes.clone();
-                other[i] ^= (byte) flip;
+                byte[] other = section.file.clone();
+                other[at] ^= (byte) flip;
                 assertThatThrownBy(() -> ModelSections.parse(other)).isInstanceOf(ModelFormatException.class);
             }
         }
@@ -64,15 +151,14 @@ class DamagedModelFileTest {
     /** Simulates deliberate corruption: parsing must be safe even if the checksum is valid. */
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("models")
-    void flippedBytesWithAValidChecksumAreRejectedOrUseLittleMemory(Model model) throws Exception {
-        byte[] bytes = ModelSections.bytes(model);
-        for (int i = 12; i < bytes.length - 4; i++) {
+    @MethodSource("sections")
+    void flippedBytesWithAValidChecksumAreRejectedOrHarmless(Section section) throws Exception {
+        for (int at : section.offsets()) {
             for (int flip : new int[] {1, 0x7F, 0x80, 0xFF}) {
-                byte[] other = bytes.clone();
-                other[i] ^= (byte) flip;
+                byte[] other = section.file.clone();
+                other[at] ^= (byte) flip;
                 seal(other);
-                assertRefusedOrReadInLittleMemory(other, i);
+                assertRefusedOrHarmless(other, section, at);
             }
         }
     }
@@ -80,54 +166,78 @@ class DamagedModelFileTest {
     /** Treats every four bytes as a size, which covers sections, texts, tables, trees, points and golden texts. */
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("models")
-    void wrongSizesAreRejectedOrUseLittleMemory(Model model) throws Exception {
-        byte[] bytes = ModelSections.bytes(model);
-        for (int i = 12; i + 4 <= bytes.length - 4; i++) {
+    @MethodSource("sections")
+    void wrongSizesAreRejectedOrHarmless(Section section) throws Exception {
+        for (int at : section.offsets()) {
             for (int size : new int[] {Integer.MAX_VALUE, 1 << 30, 1 << 20, -1}) {
-                assertRefusedOrReadInLittleMemory(put(bytes, i, size), i);
+                assertRefusedOrHarmless(put(section.file, at, size), section, at);
             }
         }
     }
 
     /** Truncates each section and repairs its size and the checksum. */
     @ParameterizedTest
-    @MethodSource("models")
+    @MethodSource("sections")
     @Tag("slow")
     @Tag("ci")
-    void everySectionCutShort(Model model) throws Exception {
-        byte[] bytes = ModelSections.bytes(model);
-        for (int at = 12; at < bytes.length - 4; ) {
-            int size = ByteBuffer.wrap(bytes).getInt(at + 4);
-            String tag = new String(bytes, at, 4, StandardCharsets.ISO_8859_1);
-            for (int left = 0; left < size; left++) {
-                byte[] other = new byte[bytes.length - size + left];
-                System.arraycopy(bytes, 0, other, 0, at + 8 + left);
-                System.arraycopy(bytes, at + 8 + size, other, at + 8 + left, bytes.length - at - 8 - size);
-                ByteBuffer.wrap(other).putInt(at + 4, left);
-                seal(other);
-                if (tag.equals("RECP")) { // a truncated recipe may still be valid
-                    assertRefusedOrReadInLittleMemory(other, at);
-                } else {
-                    assertThatThrownBy(() -> ModelSections.parse(other))
-                            .as("section %s of %d bytes cut to %d", tag, size, left)
-                            .isInstanceOf(ModelFormatException.class);
-                }
+    void everySectionCutShort(Section section) throws Exception {
+        byte[] bytes = section.file;
+        int contents = section.start + 8;
+        for (int cut :
+                Arrays.stream(section.offsets()).filter(at -> at >= contents).toArray()) {
+            byte[] other = ByteBuffer.allocate(bytes.length - section.end + cut)
+                    .put(bytes, 0, cut)
+                    .put(bytes, section.end, bytes.length - section.end)
+                    .putInt(section.start + 4, cut - contents)
+                    .array();
+            seal(other);
+            if (section.tag().equals("RECP")) { // a truncated recipe may still be valid
+                assertRefusedOrHarmless(other, section, cut);
+            } else {
+                assertThatThrownBy(() -> ModelSections.parse(other))
+                        .as("%s cut to %d bytes", section, cut - contents)
+                        .isInstanceOf(ModelFormatException.class);
             }
-            at += 8 + size;
         }
     }
 
-    private static void assertRefusedOrReadInLittleMemory(byte[] bytes, int at) throws Exception {
-        // A tokenizer with other tailorings allocates about 4 MB, regardless of the file.
+    @Test
+    void aNetworkIsNotAllocatedBeforeItsWeightsAreFound() throws Exception {
+        byte[] bytes = ModelSections.bytes(TinyModels.bareNetwork());
+        int widthAndDepth = find(bytes, "\0\0\0\2\0\0\0\1\0\0\0\0\0\0\0\0");
+        byte[] wide =
+                put(put(bytes, widthAndDepth, NetworkSection.MAX_WIDTH), widthAndDepth + 4, NetworkSection.MAX_DEPTH);
+
+        assertRefused(wide, "network weights");
+        assertThat(Allocation.bytesOf(() -> assertRefused(wide, "network weights")))
+                .isLessThan(MAX_ALLOCATION);
+    }
+
+    /** Reading must take little memory, and a model that is accepted must predict. */
+    private static void assertRefusedOrHarmless(byte[] bytes, Section section, int at) throws Exception {
+        String damage = section + ", damaged at byte " + (at - section.start);
+        List<ModelImpl> accepted = new ArrayList<>();
         long allocated = Allocation.bytesOf(() -> {
             try {
-                ModelSections.parse(bytes);
+                accepted.add(ModelSections.parse(bytes));
             } catch (ModelFormatException expected) {
-                assertThat(expected).hasMessageNotContaining("null");
+                assertThat(expected).as(damage).hasMessageNotContaining("null");
             }
         });
-        assertThat(allocated).as("bytes, with byte %d damaged", at).isLessThan(8_000_000);
+        assertThat(allocated).as("bytes for %s", damage).isLessThan(MAX_ALLOCATION);
+        assertThatCode(() -> accepted.forEach(DamagedModelFileTest::predict))
+                .as(damage)
+                .doesNotThrowAnyException();
+    }
+
+    /** A sentence encoder cannot run in this module. */
+    private static void predict(ModelImpl model) {
+        if (model.engine().recipe().encoder().isEmpty()) {
+            ParagraphClassifier classifier = ParagraphClassifier.of(model);
+            assertThat(classifier.explain(ARTICLE)).hasSameSizeAs(ARTICLE.paragraphs());
+            assertThat(classifier.explainText(ARTICLE.text(2)).verdict().probability())
+                    .isBetween(0.0, 1.0);
+        }
     }
 
     @Test
@@ -205,16 +315,6 @@ class DamagedModelFileTest {
         System.arraycopy(replacement, 0, other, find(bytes, what), replacement.length);
         seal(other);
         return other;
-    }
-
-    private static List<String> sectionTags(byte[] bytes) {
-        List<String> tags = new ArrayList<>();
-        for (int at = 12;
-                at < bytes.length - 4;
-                at += 8 + ByteBuffer.wrap(bytes).getInt(at + 4)) {
-            tags.add(new String(bytes, at, 4, StandardCharsets.ISO_8859_1));
-        }
-        return tags;
     }
 
     private static int find(byte[] bytes, String what) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 
 /** A model file with a valid checksum is either rejected or usable. */
@@ -28,6 +29,9 @@ class ModelFileFuzzTest {
             model = ModelFile.read(new ByteArrayInputStream(bytes));
         } catch (ModelFormatException refused) {
             return;
+        }
+        if (ModelImpl.of(model).engine().recipe().encoder().isPresent()) {
+            return; // it cannot run in this module
         }
         assertThat(ParagraphClassifier.of(model).classify(ARTICLE)).hasSameSizeAs(ARTICLE.paragraphs());
     }

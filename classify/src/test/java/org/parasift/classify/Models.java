@@ -35,7 +35,7 @@ import org.parasift.text.Article;
 public final class Models {
     private Models() {}
 
-    /** Returns one model of every kind, which together use every file section. */
+    /** Returns a model of every kind but a network, for which see {@link TinyModels}. */
     static Stream<Model> ofAllKinds() {
         Model articles = SelfChecks.record(
                 FeatureWeights.of(ModelLabels.of(articles())

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.parts.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.parasift.classify.internal.score.Output;
 
 /**
@@ -35,11 +36,18 @@ public record Layers(Dense input, Dense alone, List<Recurrent> recurrent, Dense 
 
     /** Creates layers whose weights are zero. */
     public static Layers of(int inputs, int width, int depth) {
+        return of(inputs, width, depth, Dense::of);
+    }
+
+    /** Creates each layer from its numbers of inputs and outputs, in the order of {@link #all}. */
+    static Layers of(int inputs, int width, int depth, BiFunction<Integer, Integer, Dense> layer) {
+        Dense input = layer.apply(inputs, width);
+        Dense alone = layer.apply(width, 1);
         List<Recurrent> recurrent = new ArrayList<>();
         while (recurrent.size() < depth) {
-            recurrent.add(new Recurrent(Dense.of(width, 2 * width), Dense.of(2 * width, width)));
+            recurrent.add(new Recurrent(layer.apply(width, 2 * width), layer.apply(2 * width, width)));
         }
-        return new Layers(Dense.of(inputs, width), Dense.of(width, 1), recurrent, Dense.of(width, Output.COUNT));
+        return new Layers(input, alone, recurrent, layer.apply(width, Output.COUNT));
     }
 
     private static boolean hasSize(Dense layer, int inputs, int outputs) {

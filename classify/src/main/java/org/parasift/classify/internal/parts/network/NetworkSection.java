@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.parts.network;
 
 import java.io.IOException;
+import java.util.Arrays;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
@@ -58,15 +59,12 @@ public final class NetworkSection {
             throw new ModelFormatException("a network of " + depth + " layers of width " + width + " (expected at most "
                     + MAX_DEPTH + " of width 2 to " + MAX_WIDTH + ")");
         }
-        Layers layers = Layers.of(Network.inputs(embeddings.columns(), vectors), width, depth);
-        for (Dense layer : layers.all()) {
-            for (float[] row : layer.weights()) {
-                readWeights(from, row);
-            }
-            readWeights(from, layer.bias());
-        }
-        float[] offsets = new float[3];
-        readWeights(from, offsets);
+        Layers layers = Layers.of(
+                Network.inputs(embeddings.columns(), vectors),
+                width,
+                depth,
+                (inputs, outputs) -> readLayer(from, inputs, outputs));
+        float[] offsets = readWeights(from, 3);
         return new Network(vectors, embeddings, layers, new Network.Offsets(offsets[0], offsets[1], offsets[2]));
     }
 
@@ -75,12 +73,20 @@ public final class NetworkSection {
                 from.readInt("columns"), from.readInt("bits"), from.readFloats(1, "step")[0], from.readBlock("rows"));
     }
 
-    private static void readWeights(ModelReader from, float[] into) {
-        System.arraycopy(from.readFloats(into.length, "network weights"), 0, into, 0, into.length);
-        for (float weight : into) {
+    /** Allocates each row only when its bytes are found. */
+    private static Dense readLayer(ModelReader from, int inputs, int outputs) {
+        float[][] weights = new float[inputs][];
+        Arrays.setAll(weights, _ -> readWeights(from, outputs));
+        return new Dense(weights, readWeights(from, outputs));
+    }
+
+    private static float[] readWeights(ModelReader from, int count) {
+        float[] weights = from.readFloats(count, "network weights");
+        for (float weight : weights) {
             if (!(Math.abs(weight) <= MAX_WEIGHT)) {
                 throw new ModelFormatException("network weight " + weight + " (expected at most " + MAX_WEIGHT + ")");
             }
         }
+        return weights;
     }
 }
