@@ -108,15 +108,7 @@ final class TextBuffer {
     /** Copies as many characters as fit to the start of the buffer and returns their number. */
     int copy(CharSequence text, int start, int textEnd) {
         int end = start + Math.min(textEnd - start, capacity());
-        if (text instanceof String string) {
-            string.getChars(start, end, chars, 0);
-        } else if (text instanceof StringBuilder builder) {
-            builder.getChars(start, end, chars, 0);
-        } else {
-            for (int i = start; i < end; i++) {
-                chars[i - start] = text.charAt(i);
-            }
-        }
+        text.getChars(start, end, chars, 0);
         return end - start;
     }
 

@@ -192,7 +192,7 @@ public final class ExportedText {
         int index = bodyLine(line.index());
         int start = ranges.get(index).start();
         int shift = start - body.paragraphs().get(index).start();
-        T first = segments.get(0);
+        T first = segments.getFirst();
         boolean labelled = start > line.start();
         // A dropped line is always one segment.
         if (segments.size() == 1

@@ -35,7 +35,7 @@ record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabel
 
     private Optional<Phrase> phraseIn(Entry line) {
         List<String> parts = export.fieldAndBody(line.verdict().paragraph());
-        if (parts.get(0).isEmpty()) {
+        if (parts.getFirst().isEmpty()) {
             return Optional.empty();
         }
         return Optional.ofNullable(rules.winners(parts).get(0))

@@ -80,9 +80,9 @@ record HeaderRules(ExportedHeader header, PhraseRules rules) {
         List<String> headline = header.headline();
         int count = headline.size();
         // A single line could also be the end of a field, as "Ukraine" is of "Voice of Ukraine".
-        int first = count == 1 ? lines.indexOf(headline.get(0)) : -1;
+        int first = count == 1 ? lines.indexOf(headline.getFirst()) : -1;
         for (int i = 0; count > 0 && first < 0 && i + count <= lines.size(); i++) {
-            if (lines.get(i).endsWith(headline.get(0))
+            if (lines.get(i).endsWith(headline.getFirst())
                     && lines.subList(i + 1, i + count).equals(headline.subList(1, count))) {
                 first = i;
             }

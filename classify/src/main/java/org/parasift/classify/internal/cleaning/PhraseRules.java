@@ -64,7 +64,7 @@ public final class PhraseRules {
             }
             List<Long> words =
                     IntStream.range(0, tokens.size()).mapToObj(tokens::hash).toList();
-            phrases.computeIfAbsent(words.get(0), first -> new ArrayList<>())
+            phrases.computeIfAbsent(words.getFirst(), first -> new ArrayList<>())
                     .add(new Phrase(keep, text.strip(), rank, words));
         }
     }

@@ -25,12 +25,12 @@ public final class CalibrationSection {
                 to.writeDouble(slope);
                 to.writeDouble(intercept);
             }
-            case Calibration.Isotonic isotonic -> {
+            case Calibration.Isotonic(List<Double> inputs, List<Double> outputs) -> {
                 to.writeByte(ISOTONIC);
-                to.writeInt(isotonic.from().size());
-                for (int i = 0; i < isotonic.from().size(); i++) {
-                    to.writeDouble(isotonic.from().get(i));
-                    to.writeDouble(isotonic.to().get(i));
+                to.writeInt(inputs.size());
+                for (int i = 0; i < inputs.size(); i++) {
+                    to.writeDouble(inputs.get(i));
+                    to.writeDouble(outputs.get(i));
                 }
             }
             case Calibration.None _ -> to.writeByte(NONE);

@@ -10,6 +10,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
 import org.parasift.classify.internal.parts.template.TemplateScorer;
 import org.parasift.classify.internal.parts.unrelated.Content;
@@ -17,6 +18,7 @@ import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.score.Output;
 import org.parasift.classify.internal.score.RuleScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
@@ -61,25 +63,29 @@ public final class RemovalReasons {
             List<String> dropLabels,
             String removed,
             BooleanSupplier isAdvertisement) {
-        if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
-            return scorer.template().reason();
-        }
-        if (prediction.scores().scorer() instanceof UnrelatedScorer scorer) {
-            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(scorer, removed);
-        }
-        if (prediction.scores().scorer() instanceof SingleTextScorer) {
-            return taught(removed);
-        }
-        if (prediction.scores().scorer().readsMarkup()) {
-            return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
-        }
-        Optional<Output> kind =
-                prediction.scores().scorer().kind(prediction.scores().index());
+        return switch (prediction.scores().scorer()) {
+            case TemplateScorer template -> template.template().reason();
+            case SingleTextScorer _ -> taught(removed);
+            case MarkupScorer _ ->
+                ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
+            case UnrelatedScorer unrelated ->
+                prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(unrelated, removed);
+            default -> ofText(verdict, prediction, dropLabels, removed, isAdvertisement);
+        };
+    }
+
+    private static String ofText(
+            Verdict verdict,
+            UnitPrediction prediction,
+            List<String> dropLabels,
+            String removed,
+            BooleanSupplier isAdvertisement) {
+        UnitScorer scorer = prediction.scores().scorer();
+        Optional<Output> kind = scorer.kind(prediction.scores().index());
         if (kind.isPresent()) {
             return prediction.isDecidedByTopic() ? OFF_TOPIC : ofKind(kind.get(), isAdvertisement);
         }
-        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL
-                && !RuleScorer.isEnding(prediction.scores().scorer())) {
+        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL && !RuleScorer.isEnding(scorer)) {
             return ofLine(prediction.explain(verdict).reasons(), removed);
         }
         return prediction.isDecidedByTopic()

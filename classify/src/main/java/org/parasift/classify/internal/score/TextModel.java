@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.score;
 
 import java.util.List;
+import java.util.Optional;
 import org.parasift.features.internal.recipe.Extractor;
 
 /**
@@ -21,5 +22,12 @@ public record TextModel(
         OutputLayer outputLayer) {
     public TextModel {
         adjustments = List.copyOf(adjustments);
+    }
+
+    /** Returns the adjustment that applies fine-tuning, which is the last one. */
+    public Optional<Correction> correction() {
+        return !adjustments.isEmpty() && adjustments.getLast() instanceof Correction last
+                ? Optional.of(last)
+                : Optional.empty();
     }
 }

@@ -78,7 +78,7 @@ final class EncoderSearch {
                 failures.add(e);
             }
         }
-        throw failures.isEmpty() ? missing(encoder) : failures.get(0);
+        throw failures.isEmpty() ? missing(encoder) : failures.getFirst();
     }
 
     private static EncoderException different(EncoderReference encoder, EncoderRuntime.Folder found) {

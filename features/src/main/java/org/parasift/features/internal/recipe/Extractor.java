@@ -70,20 +70,21 @@ public final class Extractor {
         KeyTable skipped = null;
         FeatureColumns ofTable = null;
         for (FeatureFamily family : families) {
-            if (family instanceof SparseFamily bag) {
-                bagFamilies.add(bag);
-            } else if (family instanceof DenseFamily some) {
-                some.requireKnowledge(knowledge);
-                firsts[denseFamilies.size()] = all.size();
-                denseFamilies.add(some);
-                all.addAll(some.columns());
-            } else if (family instanceof TermColumns selected) {
-                termNames.addAll(selected.names());
-                selected.keys().forEach(key -> terms.put(key, terms.size()));
-            } else if (family instanceof StopWords words) {
-                skipped = words.hashes(tokenizer);
-            } else if (family instanceof FeatureColumns named) {
-                ofTable = named;
+            switch (family) {
+                case SparseFamily bag -> bagFamilies.add(bag);
+                case DenseFamily some -> {
+                    some.requireKnowledge(knowledge);
+                    firsts[denseFamilies.size()] = all.size();
+                    denseFamilies.add(some);
+                    all.addAll(some.columns());
+                }
+                case TermColumns(List<Long> keys, List<String> names) -> {
+                    termNames.addAll(names);
+                    keys.forEach(key -> terms.put(key, terms.size()));
+                }
+                case StopWords words -> skipped = words.hashes(tokenizer);
+                case FeatureColumns named -> ofTable = named;
+                default -> throw new IllegalArgumentException("unknown kind of feature family: " + family.line());
             }
         }
         this.stopWords = skipped;

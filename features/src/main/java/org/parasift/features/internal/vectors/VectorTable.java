@@ -154,7 +154,7 @@ public final class VectorTable {
      */
     public static VectorTable of(List<String> words, List<float[]> vectors) {
         require(!words.isEmpty() && words.size() == vectors.size(), "expected one vector per word");
-        int dimensions = vectors.get(0).length;
+        int dimensions = vectors.getFirst().length;
         Tokens tokens = new Tokens();
         byte[] text = words.stream()
                 .map(word -> entry(word, tokens))

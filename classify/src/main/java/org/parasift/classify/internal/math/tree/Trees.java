@@ -185,18 +185,22 @@ public final class Trees {
         }
 
         private int add(Node node) {
-            if (node instanceof Node.Split split) {
-                int added = nodes.split(split.column(), split.threshold(), split.missingBelow(), 0);
-                int below = add(split.below());
-                int other = add(split.other());
-                double cover = split.cover();
-                double mean = nodes.value(below) * (split.below().cover() / cover)
-                        + nodes.value(other) * (split.other().cover() / cover);
-                nodes.value(added, cover > 0 ? mean : (nodes.value(below) + nodes.value(other)) / 2);
-                nodes.link(added, other);
-                return added;
-            }
-            return nodes.leaf(((Node.Leaf) node).value());
+            return switch (node) {
+                case Node.Leaf(float value, double _) -> nodes.leaf(value);
+                case Node.Split split -> addSplit(split);
+            };
+        }
+
+        private int addSplit(Node.Split split) {
+            int added = nodes.split(split.column(), split.threshold(), split.missingBelow(), 0);
+            int below = add(split.below());
+            int other = add(split.other());
+            double cover = split.cover();
+            double mean = nodes.value(below) * (split.below().cover() / cover)
+                    + nodes.value(other) * (split.other().cover() / cover);
+            nodes.value(added, cover > 0 ? mean : (nodes.value(below) + nodes.value(other)) / 2);
+            nodes.link(added, other);
+            return added;
         }
     }
 }

@@ -127,7 +127,7 @@ public sealed interface Calibration {
                 }
             }
             if (high == 0) {
-                return to.get(0);
+                return to.getFirst();
             }
             if (high == from.size()) {
                 return to.get(high - 1);

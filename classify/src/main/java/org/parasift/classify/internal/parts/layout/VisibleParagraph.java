@@ -40,7 +40,7 @@ record VisibleParagraph(List<Paragraph> lines, MappedText visible, Kind kind) {
     }
 
     Paragraph firstLine() {
-        return lines.get(0);
+        return lines.getFirst();
     }
 
     /** Returns the offset of the first line in the source. */

@@ -120,14 +120,14 @@ final class VisibleText {
             return false;
         }
         List<Inline> inlines = markdown.inlines();
-        int start = lines.get(0).start();
+        int start = lines.getFirst().start();
         int lastLineStart = lines.getLast().start();
         int first = Search.first(inlines, inline -> inline.start() >= start);
         if (first == inlines.size()) {
             return false;
         }
         Inline link = inlines.get(first);
-        if (link.kind() != Inline.Kind.LINK || link.start() >= lines.get(0).end() || link.end() <= lastLineStart) {
+        if (link.kind() != Inline.Kind.LINK || link.start() >= lines.getFirst().end() || link.end() <= lastLineStart) {
             return false;
         }
         int end = Search.first(inlines, inline -> inline.start() >= link.end());
@@ -140,7 +140,7 @@ final class VisibleText {
     private int blocksOfText(List<Paragraph> lines) {
         int blocks = 0;
         boolean isInText = false;
-        int block = lines.get(0).block();
+        int block = lines.getFirst().block();
         for (Paragraph line : lines) {
             boolean isVisible = firstVisible(line) < line.end();
             blocks += isVisible && (!isInText || line.block() != block) ? 1 : 0;

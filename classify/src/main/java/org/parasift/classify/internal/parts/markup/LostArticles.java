@@ -84,7 +84,7 @@ public final class LostArticles {
     private static List<Run> runs(PageTree page, int[] prose, IntPredicate removed) {
         List<Place> places = places(page.elements());
         List<Run> runs = new ArrayList<>();
-        Place place = places.get(0);
+        Place place = places.getFirst();
         boolean dated = false;
         long bytes = 0;
         for (int i = 0; i < prose.length; i++) {

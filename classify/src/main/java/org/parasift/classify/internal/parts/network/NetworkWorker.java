@@ -114,7 +114,7 @@ final class NetworkWorker implements Scorer.Worker {
     @Override
     public Optional<Output> kind(int paragraph) {
         int index = inWindow(paragraph);
-        Output likeliest = Output.KINDS.get(0);
+        Output likeliest = Output.KINDS.getFirst();
         for (Output kind : Output.KINDS) {
             likeliest = pass.output(index, kind) > pass.output(index, likeliest) ? kind : likeliest;
         }

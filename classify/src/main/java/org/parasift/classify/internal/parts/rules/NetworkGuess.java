@@ -3,8 +3,6 @@ package org.parasift.classify.internal.parts.rules;
 import java.util.Optional;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.score.Correction;
-import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModelScorer;
 
 /** Distinguishes the spam scores that a safeguard may override from those that a rule or the user's labels support. */
@@ -46,14 +44,11 @@ public final class NetworkGuess {
     }
 
     private static Optional<Learned> learned(UnitScores scores, TextModelScorer scorer) {
-        for (ScoreAdjustment adjustment : scorer.model().adjustments()) {
-            if (adjustment instanceof Correction tuning) {
-                UnitScores untuned = new UnitScores(scorer);
-                untuned.compute(scorer.unadjusted(), scores.index());
-                double change = scores.logOdds() - tuning.scale() * untuned.logOdds() - tuning.bias();
-                return Optional.of(new Learned(untuned.logOdds(), change));
-            }
-        }
-        return Optional.empty();
+        return scorer.model().correction().map(tuning -> {
+            UnitScores untuned = new UnitScores(scorer);
+            untuned.compute(scorer.unadjusted(), scores.index());
+            double change = scores.logOdds() - tuning.scale() * untuned.logOdds() - tuning.bias();
+            return new Learned(untuned.logOdds(), change);
+        });
     }
 }

@@ -27,7 +27,7 @@ public final class NoticeWording {
     /** Returns whether more of these paragraphs are error messages than could be news, and none cites a source. */
     public static boolean isErrorPage(List<String> paragraphs) {
         // A title such as "403 Forbidden" counts twice.
-        int balance = !paragraphs.isEmpty() && isStatusLine(paragraphs.get(0)) ? 1 : 0;
+        int balance = !paragraphs.isEmpty() && isStatusLine(paragraphs.getFirst()) ? 1 : 0;
         for (String paragraph : paragraphs) {
             if (citesSource(paragraph)) {
                 return false;

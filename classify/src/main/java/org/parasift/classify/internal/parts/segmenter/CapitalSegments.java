@@ -14,7 +14,7 @@ final class CapitalSegments {
     /** Returns the segments with one for each run that the markup allows. The cuts outside the runs stay. */
     static List<Segment> of(String text, List<Segment> segments, List<Run> runs, Cuts cuts) {
         List<Segment> result = new ArrayList<>();
-        int line = segments.get(0).line();
+        int line = segments.getFirst().line();
         int first = 0;
         int from = 0;
         for (Run run : runs) {

@@ -76,7 +76,7 @@ public final class ParagraphDivider {
 
     /** Divides a paragraph's segments further, so that each {@linkplain CapitalRuns headline in capitals} is one. */
     public List<Segment> separateCapitals(String text, List<Segment> segments, long articleLength, Cuts cuts) {
-        Segment.Kind kind = segments.get(0).kind();
+        Segment.Kind kind = segments.getFirst().kind();
         boolean isUncut = kind == Segment.Kind.LINE && isLong(text, articleLength) && !hasLineBreak(text);
         if (kind != Segment.Kind.FLATTENED && !isUncut) {
             return segments;

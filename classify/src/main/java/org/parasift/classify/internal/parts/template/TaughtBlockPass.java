@@ -16,11 +16,9 @@ import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.Correction;
-import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.text.OneWayHash;
 import org.parasift.features.internal.page.AnalyzedPage;
-import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 
@@ -124,15 +122,13 @@ public final class TaughtBlockPass implements Pass {
 
     /** Returns what fine-tuning adds to the log-odds for the words of a text. */
     private double change(String text) {
-        for (ScoreAdjustment adjustment : model.adjustments()) {
-            if (adjustment instanceof Correction correction) {
-                Extractor extractor = model.extractor();
-                block.open(text, extractor.tokenizer());
-                extractor.bags(block, 0, words);
-                return correction.change(words);
-            }
+        Optional<Correction> correction = model.correction();
+        if (correction.isEmpty()) {
+            return 0;
         }
-        return 0;
+        block.open(text, model.extractor().tokenizer());
+        model.extractor().bags(block, 0, words);
+        return correction.get().change(words);
     }
 
     private boolean overrules(Unit asText, Disputed one) {

@@ -255,6 +255,6 @@ public final class TemplatePass implements Pass {
 
     /** The markup model's labels need not include the text model's, but its second one is always spam. */
     private int spamLabel(Unit unit) {
-        return unit.prediction.labels().get(0).equals(dropLabel) ? 0 : 1;
+        return unit.prediction.labels().getFirst().equals(dropLabel) ? 0 : 1;
     }
 }

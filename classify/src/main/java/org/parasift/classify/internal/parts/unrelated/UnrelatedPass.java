@@ -167,7 +167,7 @@ public final class UnrelatedPass implements Pass {
         double[] changes = model.changes(reader.page(), story.paragraphs, reader.words(), reader.pairs());
         IntPredicate isTaught = position -> scoresAll || changes[position] > Protection.MARGIN;
         List<StoryInputs.Suspect> suspects = inputs.suspects(reader.page(), story.paragraphs, isTaught);
-        boolean opensSoftly = !suspects.isEmpty() && suspects.get(0).isSoftOpening();
+        boolean opensSoftly = !suspects.isEmpty() && suspects.getFirst().isSoftOpening();
         List<StoryPitches.Suspect> likePitches = new ArrayList<>();
         if (pitches.isPresent() && !table.isOtherLanguage()) {
             likePitches.addAll(pitches.get().suspects(reader.page(), story.paragraphs, isTaught));
