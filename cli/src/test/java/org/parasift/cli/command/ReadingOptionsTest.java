@@ -79,7 +79,7 @@ class ReadingOptionsTest {
                 "label,text\nspam,Follow us\nspam," + "x".repeat(2000) + "\nspam,Share this\n");
         Run refused = Run.linear(root, "", "evaluate", file, "--largest-record", "1k");
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("large.csv:3: a record of more than 1024 bytes (see --largest-record)");
+        assertThat(refused.err()).contains("large.csv:3: a record of more than 1024 bytes (see --largest-record;");
         Run lenient = Run.linear(root, "", "evaluate", file, "--largest-record", "1k", "--lenient");
         assertThat(lenient.out()).contains("2 texts scored");
     }
