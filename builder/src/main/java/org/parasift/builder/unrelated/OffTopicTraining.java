@@ -12,7 +12,6 @@ import org.parasift.builder.unrelated.OffTopicData.Kind;
 import org.parasift.builder.unrelated.OffTopicData.Paragraph;
 import org.parasift.builder.unrelated.SubwordFeatures.Encoded;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicModel;
 import org.parasift.classify.internal.parts.unrelated.OffTopicWeights;
@@ -55,16 +54,12 @@ public final class OffTopicTraining {
 
     /** Adds the score to a model that has the pass for unrelated paragraphs, and changes none of its other parts. */
     public static Model addTo(Model base, OffTopicData data, Settings settings) {
-        ModelImpl model = ModelImpl.of(base);
-        OffTopicModel fitted =
-                new OffTopicTraining(NetworkModel.of(model).network().vectors(), settings).fit(data);
-        UnrelatedModel unrelated =
-                NetworkModel.of(model).unrelated().orElseThrow().withOffTopic(Optional.of(fitted));
-        Map<String, String> manifest = new TreeMap<>(model.manifest());
+        NetworkModel model = NetworkModel.of(base);
+        OffTopicModel fitted = new OffTopicTraining(model.network().vectors(), settings).fit(data);
+        UnrelatedModel unrelated = model.unrelated().orElseThrow().withOffTopic(Optional.of(fitted));
+        Map<String, String> manifest = new TreeMap<>(base.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("off-topic.sha256." + file, hash));
-        return NetworkModel.of(model)
-                .withParts(parts -> parts.withUnrelated(unrelated))
-                .withManifest(manifest);
+        return model.withParts(parts -> parts.withUnrelated(unrelated)).withManifest(manifest);
     }
 
     private OffTopicModel fit(OffTopicData data) {

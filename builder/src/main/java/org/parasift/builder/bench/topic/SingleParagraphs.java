@@ -17,7 +17,6 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NetworkParts;
 import org.parasift.text.Article;
@@ -35,13 +34,12 @@ final class SingleParagraphs {
     private final List<List<Object>> rows = new ArrayList<>();
 
     private SingleParagraphs(Model model) {
-        ModelImpl own = ModelImpl.of(model);
+
         this.classifier = ParagraphClassifier.of(model);
-        this.withoutScore = NetworkModel.find(own)
-                        .filter(network -> network.parts().hasOffTopic())
-                        .isPresent()
-                ? ParagraphClassifier.of(NetworkModel.of(own).withParts(NetworkParts::withoutOffTopic))
-                : classifier;
+        this.withoutScore = NetworkModel.find(model)
+                .filter(network -> network.parts().hasOffTopic())
+                .map(network -> ParagraphClassifier.of(network.withParts(NetworkParts::withoutOffTopic)))
+                .orElse(classifier);
     }
 
     /** Returns the table, and records the hash of the written sentences. */

@@ -11,7 +11,6 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.math.weights.FixedThresholds;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 
@@ -64,7 +63,7 @@ public record UserThresholds(Map<String, Double> byLabel) {
     }
 
     public Model applyTo(Model model) {
-        ModelImpl changed = ModelImpl.of(model);
+        Model changed = model;
         for (Map.Entry<String, Double> threshold : byLabel.entrySet()) {
             changed = ModelLabels.of(changed).withThreshold(threshold.getKey(), threshold.getValue());
         }
