@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class ManyThreadsTest {
     private String clean(int number) {
         CleanedArticle cleaned = cleaner.clean(
                 HandSetPass.article("Follow us on Twitter", "The talks lasted " + number + " days, officials said."));
-        Thread.yield(); // the reasons are a second request, which may get other buffers
+        LockSupport.parkNanos(1000); // the reasons are a second request, which may get other buffers
         return cleaned.text() + cleaned.removed() + cleaned.topic();
     }
 

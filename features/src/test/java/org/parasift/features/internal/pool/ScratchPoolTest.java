@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class ScratchPoolTest {
 
     private static boolean isExclusive(AtomicBoolean inUse) {
         boolean wasFree = inUse.compareAndSet(false, true);
-        Thread.yield();
+        LockSupport.parkNanos(1000);
         return inUse.compareAndSet(true, false) && wasFree;
     }
 
