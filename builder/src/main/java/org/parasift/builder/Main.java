@@ -3,6 +3,7 @@ package org.parasift.builder;
 import java.util.Arrays;
 import org.parasift.builder.bench.QualityCommands;
 import org.parasift.builder.command.BuilderCommands;
+import org.parasift.cli.common.Console;
 
 /** Runs the command lines that a checkout's launcher forwards to this module, with all their arguments. */
 public final class Main {
@@ -14,6 +15,6 @@ public final class Main {
         System.exit(
                 isBenchmark
                         ? QualityCommands.commandLine().execute(Arrays.copyOfRange(args, 1, args.length))
-                        : BuilderCommands.run(org.parasift.cli.Main.console(), args));
+                        : BuilderCommands.run(Console.ofProcess(), args));
     }
 }

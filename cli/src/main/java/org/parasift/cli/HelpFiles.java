@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.parasift.cli.command.Verbs;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.output.RecordOutput;
 
 /** Generates the manual pages and shell completions of a distribution from the command definitions. */

@@ -50,7 +50,6 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.cli.command.Verbs;
 import org.parasift.io.internal.output.Checkpoint;
 import org.parasift.io.internal.output.OutputFiles;
 import org.parasift.io.internal.output.ReplacementPlan;
@@ -125,14 +124,12 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("features", "classify", "train", "cli");
 
     /**
-     * {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. The
-     * value types of {@code classify} likewise stay next to the classes that call its internal packages.
+     * The value types of {@code classify} stay next to the classes that call its internal packages.
      */
     @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("org.parasift.(**)")
             .should()
             .beFreeOfCycles()
-            .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
             .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
 
     /** The other tests run on the class path, where a missing export goes unnoticed. */

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.ExitCode;
 
 /** Tests the main use of each command. */
 class CommandsTest {

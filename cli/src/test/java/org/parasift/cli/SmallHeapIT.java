@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 
 /** With the launchers' options and class cache, the packaged program starts in any heap that it starts in without them. */
 @Tag("slow")

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import org.parasift.train.corpus.InputException;
+import org.parasift.io.document.InvalidInputException;
 
 /** Runs as many batches at once as the executors that are currently registered can use. */
 final class Batches {
@@ -48,7 +48,7 @@ final class Batches {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof InputException wrong) {
+            if (e.getCause() instanceof InvalidInputException wrong) {
                 throw wrong;
             }
             throw new IOException(String.valueOf(e.getCause()), e.getCause());

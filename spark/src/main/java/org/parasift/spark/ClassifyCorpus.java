@@ -14,20 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.cli.Main;
-import org.parasift.cli.Parasift;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.MarkupOptions;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.NoModelException;
-import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.ReadingOptions;
-import org.parasift.cli.command.options.RescueOptions;
-import org.parasift.cli.internal.LearningSummary;
-import org.parasift.cli.internal.MarkdownOption;
-import org.parasift.cli.internal.WholeLinesOption;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.common.LearningSummary;
+import org.parasift.cli.common.NoModelException;
+import org.parasift.cli.common.Program;
+import org.parasift.cli.common.options.ArticleOptions;
+import org.parasift.cli.common.options.MarkdownOption;
+import org.parasift.cli.common.options.MarkupOptions;
+import org.parasift.cli.common.options.ModelOption;
+import org.parasift.cli.common.options.OptionValues;
+import org.parasift.cli.common.options.ReadingOptions;
+import org.parasift.cli.common.options.RescueOptions;
+import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.document.ReadSettings;
@@ -156,7 +155,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
      * @param args the inputs, the output folder and any options
      */
     public static void main(String[] args) {
-        int code = run(Main.console(), args);
+        int code = run(Console.ofProcess(), args);
         if (code != ExitCode.DONE) {
             System.exit(code);
         }
@@ -166,7 +165,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
     static int run(Console console, String... args) {
         List<String> verb = new ArrayList<>(List.of("spark"));
         verb.addAll(List.of(args));
-        return Parasift.run(console, List.of(new ClassifyCorpus(console)), verb.toArray(String[]::new));
+        return new Program(console, _ -> false).run(List.of(new ClassifyCorpus(console)), verb.toArray(String[]::new));
     }
 
     @Override

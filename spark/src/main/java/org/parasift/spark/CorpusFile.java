@@ -25,11 +25,11 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.util.functional.RemoteIterators;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.stream.Notices;
-import org.parasift.train.corpus.InputException;
 
 /**
  * A corpus file on any Hadoop file system.
@@ -78,7 +78,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             found.addAll(rtf);
         }
         if (found.isEmpty()) {
-            throw new InputException(
+            throw new InvalidInputException(
                     String.join(", ", names), 0, "no file to read", "text, pages, tables, JSON, crawls or Parquet");
         }
         found.sort(Comparator.comparing(CorpusFile::name));
@@ -175,7 +175,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
     /**
      * Returns whether a corpus is Parquet. The first file without a suffix, as Hive writes them, decides for all such files.
      *
-     * @throws InputException if only some files are Parquet
+     * @throws InvalidInputException if only some files are Parquet
      */
     static boolean areParquet(List<CorpusFile> files, Configuration configuration) throws IOException {
         Optional<CorpusFile> bare = files.stream()
@@ -193,7 +193,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             parquet += Format.of(file.name).map(Format.PARQUET::equals).orElse(bareAreParquet) ? 1 : 0;
         }
         if (parquet > 0 && parquet < files.size()) {
-            throw new InputException(
+            throw new InvalidInputException(
                     files.getFirst().name, 0, "Parquet mixed with other formats", "a separate run for each");
         }
         return parquet > 0;

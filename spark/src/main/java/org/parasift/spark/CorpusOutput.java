@@ -32,9 +32,9 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.TemplateFile;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.files.RecordLimit;
 import org.parasift.io.internal.write.Csv;
-import org.parasift.train.corpus.InputException;
 
 /**
  * The output folder, written batch by batch so that an interrupted run can be resumed:
@@ -69,17 +69,17 @@ record CorpusOutput(Path folder, FileSystem files) {
      * Opens the folder.
      *
      * @param resume whether an existing run may be resumed
-     * @throws InputException if the folder has content that cannot be resumed
+     * @throws InvalidInputException if the folder has content that cannot be resumed
      */
     static CorpusOutput open(String name, Configuration configuration, boolean resume) throws IOException {
         Path path = new Path(name);
         FileSystem files = path.getFileSystem(configuration);
         boolean empty = !files.exists(path) || files.listStatus(path).length == 0;
         if (!empty && !resume) {
-            throw new InputException(name, 0, "a folder that is not empty", "a new one, or --resume");
+            throw new InvalidInputException(name, 0, "a folder that is not empty", "a new one, or --resume");
         }
         if (!empty && !files.exists(new Path(path, "_parasift")) && !files.exists(new Path(path, SUCCESS))) {
-            throw new InputException(name, 0, "a folder that contains unrelated files", "a new one");
+            throw new InvalidInputException(name, 0, "a folder that contains unrelated files", "a new one");
         }
         return new CorpusOutput(path, files);
     }
@@ -106,7 +106,8 @@ record CorpusOutput(Path folder, FileSystem files) {
         }
         CorpusOutput other = open(name, configuration, resume);
         if (!other.files.getUri().equals(files.getUri()) || other.pattern().equals(pattern())) {
-            throw new InputException(name, 0, "unusable for --rejects", "another folder on the output's file system");
+            throw new InvalidInputException(
+                    name, 0, "unusable for --rejects", "another folder on the output's file system");
         }
         return other;
     }
@@ -115,7 +116,7 @@ record CorpusOutput(Path folder, FileSystem files) {
      * Returns whether a run has completed in this folder.
      *
      * @param command see {@link CorpusRun#run}
-     * @throws InputException if it was a different run
+     * @throws InvalidInputException if it was a different run
      */
     boolean isComplete(String command) throws IOException {
         Path success = new Path(folder, SUCCESS);
@@ -129,7 +130,7 @@ record CorpusOutput(Path folder, FileSystem files) {
     /** Refuses to resume a different run. */
     void requireSame(String command, String left) {
         if (!RecordLimit.removeFrom(command).equals(RecordLimit.removeFrom(left))) {
-            throw new InputException(
+            throw new InvalidInputException(
                     folder.toString(),
                     0,
                     "output of a run with different inputs, options or model",

@@ -21,12 +21,13 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
-import org.parasift.train.corpus.InputException;
 
 /**
  * Reads Parquet files as one table, even if their columns differ or some are damaged. Thread-safe.
@@ -59,7 +60,7 @@ final class ParquetCorpus {
     /**
      * Reads the columns of each file from its footer.
      *
-     * @throws InputException if no file can be read
+     * @throws InvalidInputException if no file can be read
      */
     ParquetCorpus(SparkSession spark, List<Slice> slices, ReadSettings options, Folders folders, SliceReader reader) {
         this.spark = spark;
@@ -94,7 +95,7 @@ final class ParquetCorpus {
             }
         }
         if (own.isEmpty()) {
-            throw new InputException(
+            throw new InvalidInputException(
                     files.getFirst(),
                     0,
                     damaged.getOrDefault(files.getFirst(), "").replace(files.getFirst() + ": ", ""),
@@ -201,7 +202,7 @@ final class ParquetCorpus {
         try {
             return new ParquetRows(all, shape.types, shape.hasText, options);
         } catch (MalformedDataException e) {
-            throw new InputException(folders.above(), e.line(), String.valueOf(e.getMessage()), e);
+            throw InputFiles.invalid(folders.above(), e);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.SparkSession;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.Verbs;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.output.RecordOutput;
 
 /** Spark on this machine, one session for all tests, and the command line beside it. */

@@ -20,12 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
-import org.parasift.cli.Parasift;
+import org.parasift.cli.common.Program;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.TemplateFile;
 import org.parasift.text.Article;
-import org.parasift.train.Training;
 
 /** The programs of docs/guides/spark.md in Python, where PySpark is installed ({@code PYSPARK_PYTHON} or {@code python3}). */
 class PySparkTest {
@@ -34,8 +33,7 @@ class PySparkTest {
     /** A class of each of our modules that the jar for spark-submit holds. */
     private static final List<Class<?>> MODULES = List.of(
             SqlFunctions.class,
-            Parasift.class,
-            Training.class,
+            Program.class,
             ArticleIO.class,
             org.jsoup.Jsoup.class,
             org.apache.commons.csv.CSVFormat.class,

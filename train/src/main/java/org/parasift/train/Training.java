@@ -16,6 +16,7 @@ import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -36,7 +37,6 @@ import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.LabelOptions;
-import org.parasift.train.internal.tuning.LabelSpelling;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.parasift.train.internal.wording.JavaWording;
 import org.parasift.train.internal.wording.ReadLog;
@@ -211,7 +211,7 @@ public final class Training {
      * @throws IllegalArgumentException if a label is not in the data, or none would be kept
      */
     public Training dropLabels(String... labels) {
-        labelOptions = labelOptions.withDropLabels(LabelOptions.resolve(
+        labelOptions = labelOptions.withDropLabels(LabelSpelling.findDropped(
                 "dropLabels", List.of(labels), data.corpus().labels()));
         options.labels(labelOptions);
         return this;

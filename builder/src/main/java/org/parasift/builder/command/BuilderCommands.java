@@ -2,7 +2,7 @@ package org.parasift.builder.command;
 
 import java.util.List;
 import org.parasift.cli.Parasift;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 
 /**
  * Runs the maintainers' forms of {@code train}, {@code compare} and {@code train-markup}.

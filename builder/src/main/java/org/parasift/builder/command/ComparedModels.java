@@ -11,9 +11,9 @@ import org.parasift.builder.development.ModelPair;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.model.MarkupModel;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.NoModelException;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.NoModelException;
+import org.parasift.cli.common.options.ModelOption;
 
 /** Reads two text models or two markup models. The name {@code built-in} takes the kind of the other model. */
 final class ComparedModels {

@@ -50,7 +50,7 @@ final class DevelopmentCommand extends BaseCommand {
         }
         ModelPair models = ComparedModels.read(console, a, b);
         DevelopmentComparison comparison = DevelopmentComparison.run(folder, models, seed, console::say);
-        comparison.notices().forEach(log -> console.tell(log, 0));
+        comparison.notices().forEach(log -> console.tell(log.problems(), log.skipped(), 0));
         String header = "A         " + a + "\nB         " + b + "\ndata      " + folder + "\n";
         json.write(
                 console,

@@ -35,7 +35,7 @@ import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.model.SelfChecks;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Hashes;
 

@@ -15,7 +15,7 @@ import org.parasift.builder.testing.Run;
 import org.parasift.builder.testing.SampleData;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;

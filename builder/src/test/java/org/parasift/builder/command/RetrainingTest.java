@@ -33,7 +33,7 @@ import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.TreeStages;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.text.Article;
 
 /** Tests {@code train --shipped} with its settings and cache, on tiny synthetic data. All tests share one warm cache. */

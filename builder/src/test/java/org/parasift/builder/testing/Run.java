@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.parasift.builder.command.BuilderCommands;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.Verbs;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.output.RecordOutput;
 
 /** The exit code and output of a command, which runs in this JVM. */

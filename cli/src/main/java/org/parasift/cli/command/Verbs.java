@@ -26,7 +26,8 @@ import org.parasift.cli.command.tokenizing.TokenizeCommand;
 import org.parasift.cli.command.training.TrainCommand;
 import org.parasift.cli.command.training.TrainMarkupCommand;
 import org.parasift.cli.command.training.TrainTopicCommand;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.CommandGroups;
+import org.parasift.cli.common.Console;
 
 /** Lists and creates the commands. */
 public final class Verbs {

@@ -1,6 +1,6 @@
 /**
  * The commands. {@link org.parasift.cli.command.Verbs} lists and creates them; each is a class {@code NameCommand} in the subpackage
- * for its job and returns an {@link org.parasift.cli.command.ExitCode}. This package holds the options that the Spark job shares.
+ * for its job and returns an {@link org.parasift.cli.common.ExitCode}.
  */
 @NullMarked
 package org.parasift.cli.command;

@@ -10,6 +10,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.files.InputFiles;

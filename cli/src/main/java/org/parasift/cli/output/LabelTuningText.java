@@ -3,6 +3,7 @@ package org.parasift.cli.output;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.OptionalDouble;
+import org.parasift.cli.common.ShellWords;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.ConfusionCounts;

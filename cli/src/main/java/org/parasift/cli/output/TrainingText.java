@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.common.ShellWords;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.TopicSetting;

@@ -1,5 +1,5 @@
 /**
- * Output to the terminal ({@link org.parasift.cli.output.Console}), and the formatting of tables and metrics.
+ * Formats tables and metrics, such as the {@link ScoreTable}. {@link ModelOutput} writes the models that commands produce.
  */
 @NullMarked
 package org.parasift.cli.output;

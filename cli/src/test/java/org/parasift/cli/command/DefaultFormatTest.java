@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.cli.Run;
+import org.parasift.cli.common.ExitCode;
 
 /** Tables and JSON keep their format unless {@code --to} or a suffix selects another. */
 class DefaultFormatTest {

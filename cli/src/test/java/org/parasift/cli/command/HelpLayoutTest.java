@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.output.RecordOutput;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
+import org.parasift.cli.common.ExitCode;
 
 /** Input that is refused as a whole leaves no result. */
 class RefusedInputTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 
 /** What a person reads fits on a terminal of 24 lines, and says how to see the rest. */
 class TerminalSummaryTest {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.file.Destination;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.options.OverwriteGuard;
-import org.parasift.cli.internal.DropLabels;
-import org.parasift.cli.output.ShellWords;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.common.NoModelException;
+import org.parasift.cli.common.ShellWords;
+import org.parasift.cli.common.options.ModelOption;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.cleaning.CleanJob;
 import org.parasift.io.internal.cleaning.CleanOutputs;
@@ -133,7 +133,7 @@ public final class CleanCommand extends ArticleCommand {
         Optional<String> refusal = model.cleaningRefusal();
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
             refusal = Optional.of(model.shown() + ": the model has no label to remove (its labels: "
-                    + String.join(", ", read.labels()) + "); " + DropLabels.ADVICE
+                    + String.join(", ", read.labels()) + "); " + ModelOption.DROP_LABEL_ADVICE
                     + ", or use predict or classify to write the labels, or --drop to remove phrases");
         }
         if (refusal.isPresent() && options.requestField == null) {

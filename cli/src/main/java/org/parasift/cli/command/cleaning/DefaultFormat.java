@@ -3,7 +3,7 @@ package org.parasift.cli.command.cleaning;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.files.InputFiles;

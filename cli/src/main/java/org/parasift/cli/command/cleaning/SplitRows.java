@@ -1,7 +1,7 @@
 package org.parasift.cli.command.cleaning;
 
 import java.util.List;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.files.InputFiles;

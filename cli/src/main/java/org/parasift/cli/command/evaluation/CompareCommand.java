@@ -10,11 +10,12 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.LabelValue;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.LabelledModelOption;
+import org.parasift.cli.common.NoModelException;
+import org.parasift.cli.common.options.LabelValue;
+import org.parasift.cli.common.options.ModelOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
@@ -114,7 +115,10 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private ModelOption option(@Nullable Path file) {
-        return new ModelOption(file).withoutOpeningEncoder().forLabelledData().withThresholdValues(thresholds);
+        return new LabelledModelOption(file)
+                .forLabelledData()
+                .withoutOpeningEncoder()
+                .withThresholdValues(thresholds);
     }
 
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {

@@ -20,12 +20,12 @@ import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.LabelledModelOption;
 import org.parasift.cli.command.options.PredictionsOption;
 import org.parasift.cli.command.options.ReportOption;
-import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
@@ -85,7 +85,7 @@ public final class EvaluateCommand extends BaseCommand {
     private List<Path> data = new ArrayList<>();
 
     @Mixin
-    private final ModelOption model = new ModelOption().forLabelledData();
+    private final LabelledModelOption model = new LabelledModelOption().forLabelledData();
 
     @Mixin
     private final WholeLinesOption wholeLines = new WholeLinesOption();

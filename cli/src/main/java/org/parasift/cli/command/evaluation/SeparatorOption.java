@@ -1,6 +1,6 @@
 package org.parasift.cli.command.evaluation;
 
-import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Option;
 

@@ -18,20 +18,21 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.ModelOutput;
-import org.parasift.cli.command.NoModelException;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.evaluation.TuningGoal.OfLabel;
 import org.parasift.cli.command.evaluation.TuningReport.ModelWriter;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
-import org.parasift.cli.internal.DropLabels;
+import org.parasift.cli.command.options.LabelledModelOption;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.common.NoModelException;
+import org.parasift.cli.common.ShellWords;
+import org.parasift.cli.common.options.ModelOption;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
-import org.parasift.cli.output.ShellWords;
+import org.parasift.cli.output.ModelOutput;
 import org.parasift.cli.output.TuningText;
+import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -42,7 +43,6 @@ import org.parasift.train.internal.threshold.DropTuning;
 import org.parasift.train.internal.threshold.LabelTrials;
 import org.parasift.train.internal.threshold.ThresholdTrial;
 import org.parasift.train.internal.threshold.TopicTrial;
-import org.parasift.train.internal.tuning.LabelSpelling;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,7 +76,7 @@ public final class TuneCommand extends BaseCommand {
     private List<Path> data = new ArrayList<>();
 
     @Mixin
-    private final ModelOption model = new ModelOption();
+    private final LabelledModelOption model = new LabelledModelOption();
 
     @ArgGroup(multiplicity = "0..*")
     private List<TuningGoal> goals = new ArrayList<>();
@@ -196,7 +196,8 @@ public final class TuneCommand extends BaseCommand {
     private TuningReport tune(TuningGoal given) throws IOException {
         Model read = model.forLabelledData().readForLearning(console);
         if (given.ofLabel().isEmpty() && read.dropLabels().isEmpty()) {
-            throw withoutLabel(read.labels(), given.isForCleaning() ? "; for cleaning, " + DropLabels.ADVICE : "");
+            throw withoutLabel(
+                    read.labels(), given.isForCleaning() ? "; for cleaning, " + ModelOption.DROP_LABEL_ADVICE : "");
         }
         Corpus all = columns.readForModel(console, data, read.manifest());
         model.checkTemplates(all, console);

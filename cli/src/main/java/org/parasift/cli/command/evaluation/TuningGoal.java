@@ -2,15 +2,19 @@ package org.parasift.cli.command.evaluation;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.LabelValue;
-import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.common.options.LabelValue;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.train.internal.eval.Tuning;
 import org.parasift.train.internal.threshold.LabelTarget;
 import org.parasift.train.internal.threshold.LabelTarget.AtLeast;
 import org.parasift.train.internal.threshold.LabelTarget.Metric;
 import org.parasift.train.internal.threshold.TopicTrial;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code tune} that name its target. At most one is given. */
 final class TuningGoal {
@@ -40,7 +44,7 @@ final class TuningGoal {
     @Option(
             names = "--cost",
             paramLabel = "fp=A,fn=B",
-            converter = OptionValues.Cost.class,
+            converter = Cost.class,
             description = "For cleaning: minimize a cost of A per row wrongly dropped, and B per row wrongly kept.")
     private Tuning.@Nullable LeastCost cost;
 
@@ -83,5 +87,23 @@ final class TuningGoal {
             case Tuning.LeastCost(double fp, double fn) ->
                 new OfLabel(TopicTrial.OFF_TOPIC, new LabelTarget.LeastCost(fp, fn));
         });
+    }
+
+    /** Costs of false positives and false negatives: {@code fp=20,fn=1}. */
+    static final class Cost implements ITypeConverter<Tuning.LeastCost> {
+        private static final Pattern FORM = Pattern.compile("fp=([^,]+),fn=([^,]+)");
+
+        @Override
+        public Tuning.LeastCost convert(String value) {
+            Matcher form = FORM.matcher(value);
+            if (form.matches()) {
+                double fp = OptionValues.number(form.group(1));
+                double fn = OptionValues.number(form.group(2));
+                if (fp >= 0 && fn >= 0 && fp + fn > 0 && fp + fn < Double.POSITIVE_INFINITY) {
+                    return new Tuning.LeastCost(fp, fn);
+                }
+            }
+            throw new TypeConversionException("'" + value + "' (expected non-negative costs, such as fp=20,fn=1)");
+        }
     }
 }

@@ -3,8 +3,8 @@ package org.parasift.cli.command.help;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 

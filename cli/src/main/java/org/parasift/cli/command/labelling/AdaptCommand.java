@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.ModelOutput;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.LabelledModelOption;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.ModelOutput;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.io.internal.job.UnlabelledArticle;
 import org.parasift.io.internal.job.UnlabelledArticles;
@@ -65,7 +65,7 @@ public final class AdaptCommand extends BaseCommand {
     private List<String> unlabelled = new ArrayList<>();
 
     @Mixin
-    private final ModelOption model = new ModelOption().forLabelledData();
+    private final LabelledModelOption model = new LabelledModelOption().forLabelledData();
 
     @Option(
             names = {"-o", "--output"},

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.output.ShellWords;
+import org.parasift.cli.common.ShellWords;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

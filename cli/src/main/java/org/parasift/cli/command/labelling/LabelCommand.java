@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.ModelOutput;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.JobCommand;
+import org.parasift.cli.command.options.LabelledModelOption;
+import org.parasift.cli.common.options.MarkupOptions;
+import org.parasift.cli.common.options.ModelOption;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.label.DesktopBrowser;
 import org.parasift.cli.label.LabelServer;
+import org.parasift.cli.output.ModelOutput;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.train.corpus.InputException;
@@ -58,7 +59,7 @@ public final class LabelCommand extends JobCommand {
     private @Nullable Path output;
 
     @Mixin
-    private final ModelOption model = new ModelOption();
+    private final LabelledModelOption model = new LabelledModelOption();
 
     @Option(
             names = "--sample",

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.ReadingOptions;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.options.OptionValues;
+import org.parasift.cli.common.options.ReadingOptions;
 import org.parasift.cli.internal.columns.LabelledInput;
-import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.document.ReadSettings;
@@ -226,7 +226,8 @@ public final class DataOptions extends ReadingOptions {
 
     private static void report(Console console, Corpus corpus) {
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
-        console.tell(ReadLog.of(corpus.warnings()), corpus.replaced());
+        ReadLog log = ReadLog.of(corpus.warnings());
+        console.tell(log.problems(), log.skipped(), corpus.replaced());
         CorpusChecks.suggestionWarning(corpus).ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
     }
 }

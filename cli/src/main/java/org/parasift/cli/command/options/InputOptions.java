@@ -1,8 +1,8 @@
 package org.parasift.cli.command.options;
 
 import java.util.List;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.options.ArticleOptions;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.job.JobInput;
 import picocli.CommandLine.Model.CommandSpec;

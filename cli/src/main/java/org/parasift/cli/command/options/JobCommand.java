@@ -2,7 +2,7 @@ package org.parasift.cli.command.options;
 
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.job.JobInput;
 import org.parasift.io.internal.job.JobResult;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.output.MarkedOutput;
 import org.parasift.io.internal.output.ProtectedFiles;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.io.internal.job.Job;
 import org.parasift.io.internal.job.JobInput;
 import org.parasift.io.internal.read.FolderFiles;

@@ -3,7 +3,7 @@ package org.parasift.cli.command.training;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
-import org.parasift.cli.output.ProgressBar;
+import org.parasift.cli.common.ProgressBar;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.report.Findings;

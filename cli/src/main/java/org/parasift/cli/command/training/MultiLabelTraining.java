@@ -1,7 +1,7 @@
 package org.parasift.cli.command.training;
 
 import java.util.List;
-import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Option;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 
 /**
  * Lays out a summary on one screen. If there is too much, it omits the settings, shortens the table of labels, omits the

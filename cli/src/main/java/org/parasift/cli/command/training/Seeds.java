@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.text.Article;

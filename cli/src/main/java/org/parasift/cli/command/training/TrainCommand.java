@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.cleaning.PredictCommand;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.LabelledModelOption;
 import org.parasift.cli.command.options.PredictionsOption;
 import org.parasift.cli.command.options.ReportOption;
-import org.parasift.cli.output.ProgressBar;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.common.ProgressBar;
+import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.problem.Phrase;
@@ -100,7 +100,7 @@ public final class TrainCommand extends BaseCommand {
     private boolean anyway;
 
     @Mixin
-    private final ModelOption base = new ModelOption().forLabelledData();
+    private final LabelledModelOption base = new LabelledModelOption().forLabelledData();
 
     private @Nullable StartingModel start;
 

@@ -8,11 +8,11 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.ModelOutput;
-import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.LabelledModelOption;
+import org.parasift.cli.common.options.OptionValues;
+import org.parasift.cli.output.ModelOutput;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.job.UnlabelledArticles;
@@ -110,7 +110,7 @@ public final class TrainTopicCommand extends BaseCommand {
         UnnamedModel earlier = spec.commandLine().getParseResult().hasMatchedOption("--output")
                 ? UnnamedModel.NONE
                 : UnnamedModel.text(output);
-        ModelOption base = new ModelOption(model);
+        LabelledModelOption base = new LabelledModelOption(model);
         Model news = base.keepingMarkup(base.readNews(console));
         String stem = String.valueOf(output.getFileName()).replaceFirst("\\.psm$", "");
         String name = topic != null ? topic : OptionValues.isDash(output) || stem.equals("topic") ? "your topic" : stem;

@@ -1,6 +1,5 @@
 /**
- * Derives commands from the one that the user typed, with {@link GivenArguments}, and corrects wrong ones, with {@link Hints}. Not
- * public API.
+ * Derives commands from the one that the user typed, with {@link GivenArguments}. Not public API.
  */
 @NullMarked
 package org.parasift.cli.internal.arguments;

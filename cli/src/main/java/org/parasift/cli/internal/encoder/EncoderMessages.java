@@ -1,8 +1,8 @@
 package org.parasift.cli.internal.encoder;
 
 import java.util.List;
-import org.parasift.cli.output.Console;
-import org.parasift.cli.output.ProgressBar;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.ProgressBar;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.numerals.NumberFormats;

@@ -18,7 +18,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;

@@ -26,7 +26,7 @@ import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;

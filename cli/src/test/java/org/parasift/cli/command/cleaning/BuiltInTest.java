@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 
 /** The verbs in a fresh project, where nothing has been trained. */
 class BuiltInTest {

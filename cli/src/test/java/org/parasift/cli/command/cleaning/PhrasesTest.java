@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 
 /** Phrases by which users keep or drop paragraphs whatever the model says. */
 class PhrasesTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.io.internal.output.RecordOutput;
 
 /** Uses a model whose labels depend only on a row's place in its article. */

@@ -15,8 +15,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.ModelOutput;
+import org.parasift.cli.common.ExitCode;
+import org.parasift.cli.output.ModelOutput;
 import org.parasift.features.internal.sparse.IdfTable;
 
 /** A decision or refusal that would surprise comes with its reason. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.cli.testing.Samples;
 import org.parasift.cli.testing.SiteSamples;
 

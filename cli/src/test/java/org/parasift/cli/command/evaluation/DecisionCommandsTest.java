@@ -19,7 +19,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 
 /** The verbs that judge models: tune, compare, and the page that train and evaluate write. */
 @Tag("slow")

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.Verbs;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
+import org.parasift.cli.common.ExitCode;
 
 /** What the program says of itself: help, manual pages, completion. */
 class HelpTest {

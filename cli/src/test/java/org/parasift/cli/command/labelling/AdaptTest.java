@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 import org.parasift.cli.label.Stories;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.text.Article;

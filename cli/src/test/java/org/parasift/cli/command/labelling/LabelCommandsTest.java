@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 
 /** Tests the commands {@code label} and {@code agree}. */
 class LabelCommandsTest {

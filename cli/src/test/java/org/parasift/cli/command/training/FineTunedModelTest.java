@@ -14,7 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
-import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.common.ExitCode;
 
 @Tag("slow")
 @Tag("ci")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.Console;
+import org.parasift.cli.common.Console;
 import org.parasift.train.Training;
 
 /** {@code train} prints one screen, and leaves the other tables to the report and the metrics. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
-import org.parasift.cli.output.ShellWords;
+import org.parasift.cli.common.ShellWords;
 import org.parasift.cli.testing.FolderState;
 import org.parasift.cli.testing.Samples;
 import org.parasift.io.internal.cleaning.InPlaceLog;

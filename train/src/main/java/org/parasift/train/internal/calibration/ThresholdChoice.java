@@ -12,12 +12,12 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.FixedThresholds;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
+import org.parasift.io.internal.labels.UserThresholds;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.metrics.LabelIndex;
 import org.parasift.train.internal.tuning.LabelOptions;
-import org.parasift.train.internal.tuning.UserThresholds;
 
 /**
  * Selects label thresholds for macro F1 on held-out folds.

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.labels.UserThresholds;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
@@ -18,7 +19,6 @@ import org.parasift.train.internal.calibration.HeldOutLabelScores;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
 import org.parasift.train.internal.fit.BinaryRelevance;
 import org.parasift.train.internal.options.Candidate;
-import org.parasift.train.internal.tuning.UserThresholds;
 
 /**
  * The cross-validation of one trainer and recipe on multi-label data.

@@ -8,13 +8,13 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.threshold.ThresholdTrial.Output;
-import org.parasift.train.internal.tuning.LabelSpelling;
 
 /** Creates the trials for a label of a classifier. An unknown label causes an {@link IllegalArgumentException}. */
 public final class LabelTrials {

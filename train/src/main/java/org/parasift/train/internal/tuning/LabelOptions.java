@@ -2,6 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.List;
 import java.util.Map;
+import org.parasift.io.internal.labels.UserThresholds;
 import org.parasift.train.corpus.Corpus;
 
 /**
@@ -52,23 +53,5 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels, U
     /** Returns whether the run that wrote a manifest selected label thresholds. */
     public static boolean hasSelectedThresholds(Map<String, String> manifest) {
         return !manifest.getOrDefault(THRESHOLDS, NO_THRESHOLDS).equals(NO_THRESHOLDS);
-    }
-
-    /**
-     * Finds the labels to drop among some labels, as {@link LabelSpelling#find} does.
-     *
-     * @param option the name of the option in messages
-     * @throws IllegalArgumentException if a name is unknown, or no label would be kept
-     */
-    public static List<String> resolve(String option, List<String> given, List<String> labels) {
-        String advice = option.startsWith("--") ? "; repeat the option for several" : "";
-        List<String> found = given.stream()
-                .map(name -> LabelSpelling.find(option, name, labels, advice))
-                .distinct()
-                .toList();
-        if (found.size() == labels.size()) {
-            throw new IllegalArgumentException(option + " names every label (expected at least one to keep)");
-        }
-        return found;
     }
 }

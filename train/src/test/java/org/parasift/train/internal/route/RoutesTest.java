@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.train.Runs;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -40,7 +41,7 @@ class RoutesTest {
         if (!drop.isEmpty()) {
             options.labels(new LabelOptions(
                     true,
-                    LabelOptions.resolve(
+                    LabelSpelling.findDropped(
                             "dropLabels", List.of(drop), data.corpus().labels())));
         }
         Route route = Routes.select(data, (fromScratch ? options.scratchOption("fromScratch") : options).build());
