@@ -16,7 +16,8 @@
     </license>
   </licenses>
 
-  <!-- Dependencies point one way: cli -> train -> io -> classify -> features -> core. Only builder points at bench, and nothing at builder. -->
+  <!-- Dependencies point one way: cli -> train -> io -> classify -> features -> core, and cli and spark -> cli-common -> io.
+       Only builder points at bench, and nothing at builder. -->
   <modules>
     <module>bom</module>
     <module>core</module>
@@ -25,6 +26,7 @@
     <module>vectors</module>
     <module>io</module>
     <module>train</module>
+    <module>cli-common</module>
     <module>cli</module>
     <module>bench</module>
     <module>builder</module>
@@ -116,6 +118,11 @@
       <dependency>
         <groupId>org.parasift</groupId>
         <artifactId>parasift-train</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.parasift</groupId>
+        <artifactId>parasift-cli-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,10 @@
       <artifactId>parasift-train</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.parasift</groupId>
+      <artifactId>parasift-cli-common</artifactId>
+    </dependency>
+    <dependency>
       <!-- Optional in parasift-train. -->
       <groupId>ml.dmlc</groupId>
       <artifactId>xgboost4j_2.12</artifactId>

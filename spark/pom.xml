@@ -30,21 +30,8 @@
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>
-      <artifactId>parasift-cli</artifactId>
+      <artifactId>parasift-cli-common</artifactId>
       <exclusions>
-        <!-- Trainers, which bring a Scala of their own. -->
-        <exclusion>
-          <groupId>org.tribuo</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.oracle.labs.olcut</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>ml.dmlc</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <!-- Spark provides these. -->
         <exclusion>
           <groupId>com.github.luben</groupId>
@@ -59,6 +46,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.parasift</groupId>
+      <artifactId>parasift-vectors</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- Declared directly, so that users get Spark's version instead of that of the other modules. -->
     <dependency>
@@ -156,7 +148,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <!-- For spark-submit: all but Spark, what Spark brings along, and the trainers. -->
+              <!-- For spark-submit: all but Spark and what Spark brings along. -->
               <outputFile>${project.build.directory}/parasift-spark.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
@@ -209,6 +201,37 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- The tests compare the job with the command line. A build without them needs neither that nor training. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.parasift</groupId>
+          <artifactId>parasift-cli</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <!-- Trainers, which bring a Scala of their own. -->
+            <exclusion>
+              <groupId>org.tribuo</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>com.oracle.labs.olcut</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>ml.dmlc</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- The first Spark that runs on Java 25. It has the same Scala and Jackson. See .ci/release. -->
       <id>spark42</id>

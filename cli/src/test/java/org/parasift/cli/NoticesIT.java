@@ -65,10 +65,22 @@ class NoticesIT {
         "unicode-17.bin, UNICODE LICENSE V3",
         "charsets.txt, WHATWG",
         "news.psm, its model for other languages were trained on SIB-200",
-        "multilingual-2.bin, These parts are licensed under CC BY-SA 4.0",
-        "000_e9ef81e98f718a95.txt, their publishers"
+        "multilingual-2.bin, These parts are licensed under CC BY-SA 4.0"
     })
     void everyJarWithThirdPartyDataCreditsIt(String file, String credit) throws IOException {
+        assertThat(creditingJars(file, credit)).contains(SHADED).hasSizeGreaterThan(1);
+    }
+
+    /** The Spark job does not train, so its jar has no sample articles. */
+    @Test
+    void everyJarWithTheSampleArticlesCreditsThem() throws IOException {
+        List<Path> jars = creditingJars("000_e9ef81e98f718a95.txt", "their publishers");
+        assertThat(jars).anyMatch(jar -> !jar.equals(SHADED));
+        assertThat(jars.contains(SHADED)).isEqualTo(!MODULE.equals("spark"));
+    }
+
+    /** Returns the jars that have a file, after checking that each has its credit. */
+    private static List<Path> creditingJars(String file, String credit) throws IOException {
         List<Path> withData = new ArrayList<>();
         for (Path jar : ownJars()) {
             if (checksums(jar).keySet().stream().anyMatch(name -> name.endsWith("/" + file))) {
@@ -76,7 +88,7 @@ class NoticesIT {
                 assertThat(notices(jar).values()).as("%s", jar).anyMatch(text -> text.contains(credit));
             }
         }
-        assertThat(withData).contains(SHADED).hasSizeGreaterThan(1);
+        return withData;
     }
 
     @ParameterizedTest

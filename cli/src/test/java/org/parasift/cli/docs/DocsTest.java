@@ -81,8 +81,18 @@ class DocsTest {
     void theArchitecturePagesNameWhatExists() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         Set<String> packages = new TreeSet<>();
-        for (String module :
-                List.of("core", "features", "classify", "io", "train", "cli", "bench", "builder", "spark", "encoder")) {
+        for (String module : List.of(
+                "core",
+                "features",
+                "classify",
+                "io",
+                "train",
+                "cli-common",
+                "cli",
+                "bench",
+                "builder",
+                "spark",
+                "encoder")) {
             try (Stream<Path> files = Files.walk(Run.PROJECT.resolve(module).resolve("src"))) {
                 for (Path file :
                         files.filter(file -> file.toString().endsWith(".java")).toList()) {
