@@ -27,6 +27,21 @@ import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.common.options.ReadingOptions;
 import org.parasift.cli.common.options.RescueOptions;
 import org.parasift.cli.common.options.WholeLinesOption;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.cli.Main;
+import org.parasift.cli.Parasift;
+import org.parasift.cli.command.ArticleOptions;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.MarkupOptions;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.NoModelException;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.ReadingOptions;
+import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.internal.LearningSummary;
+import org.parasift.cli.internal.MarkdownOption;
+import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.output.Console;
 import org.parasift.io.internal.columns.ColumnChooser;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.document.ReadSettings;
@@ -191,9 +206,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             model.cleaningRefusal().ifPresent(message -> {
                 throw new NoModelException(message);
             });
-            if (skipOffTopic
-                    && read.judgesSubject()
-                    && ModelImpl.of(read).topicModel().isEmpty()) {
+            if (skipOffTopic && read.judgesSubject() && NewsModel.topicOf(read).isEmpty()) {
                 throw new NoModelException(
                         model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");
             }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.files.RecordLimit;
@@ -162,7 +162,7 @@ record CorpusOutput(Path folder, FileSystem files) {
     /** Stores the model that classifies the corpus, and its templates. Both are kept for use on the command line. */
     void model(Model model) throws IOException {
         // The model comes last, because a resumed run that finds it does not learn again.
-        if (ModelImpl.of(model).supportsTemplates()) {
+        if (ModelLabels.of(model).supportsTemplates()) {
             ByteArrayOutputStream table = new ByteArrayOutputStream();
             Csv.writeByteOrderMark(table);
             TemplateFile.write(model.templates(), table);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Counts the articles that lose most of their text, so that none is lost silently. Not thread-safe. */
@@ -76,8 +76,7 @@ final class OutcomeCounts implements Serializable {
                     + NumberFormats.grouped(of(Loss.EMPTIED)) + " emptied)");
         }
         if (of(Loss.OFF_TOPIC) > 0 && !skipped) {
-            String about = ModelImpl.of(model)
-                    .topicModel()
+            String about = NewsModel.topicOf(model)
                     .map(topic -> " (not about " + topic.name() + ")")
                     .orElse("");
             messages.add(NumberFormats.count(of(Loss.OFF_TOPIC), "article") + " off-topic" + about + ": "

@@ -278,10 +278,11 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         if (isDefined(dropThreshold)) {
             read = read.withDropThreshold((Double) getOrDefault(dropThreshold));
         }
-        MarkupChoice pages =
-                (getOrDefault(model).isEmpty() || ModelImpl.of(read).usesMarkup()) && !(Boolean) getOrDefault(textOnly)
-                        ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
-                        : MarkupChoice.TEXT_ONLY;
+        MarkupChoice pages = (getOrDefault(model).isEmpty()
+                                || ModelImpl.of(read).metadata().options().usesMarkup())
+                        && !(Boolean) getOrDefault(textOnly)
+                ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
+                : MarkupChoice.TEXT_ONLY;
         Set<CleaningOption> options = CleaningOption.of(
                 (Boolean) getOrDefault(wholeLines), (Boolean) getOrDefault(spans), (Boolean) getOrDefault(markdown));
         return SharedModel.of(read, pages, Rescue.NONE, Set.of(), options, spark);

@@ -67,7 +67,7 @@ final class SharedModel implements Serializable {
 
     /** Refuses a model that the executors could not run, because they lack its encoder. */
     private static Model supported(Model model) {
-        if (ModelImpl.of(model).recipe().encoder().isPresent()) {
+        if (ModelImpl.of(model).engine().recipe().encoder().isPresent()) {
             throw new ModelFormatException(
                     "Spark cannot run a model with a sentence encoder (use parasift predict, or train without --encoder)");
         }

@@ -47,7 +47,9 @@ public final class SqlFunctions {
 
     /** Registers the functions with a model, which classifies web pages by their markup if it uses markup. */
     public static void register(SparkSession spark, Model model) {
-        MarkupChoice pages = ModelImpl.of(model).usesMarkup() ? MarkupChoice.builtIn(false) : MarkupChoice.TEXT_ONLY;
+        MarkupChoice pages = ModelImpl.of(model).metadata().options().usesMarkup()
+                ? MarkupChoice.builtIn(false)
+                : MarkupChoice.TEXT_ONLY;
         register(spark, SharedModel.of(model, pages, spark), StageCoverage.none(spark));
     }
 

@@ -26,6 +26,7 @@ import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.TemplateLearner;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.LineMemory;
@@ -308,7 +309,8 @@ class TemplatesTest {
         run(texts, out, "--learn-templates", "-m", model("site-memory", Knowledge.NONE.with(old), "on-topic", "spam"));
 
         Model model = ModelFile.read(out.resolve("_model.psm"));
-        LineMemory memory = ModelImpl.of(model).knowledge().memory().orElseThrow();
+        LineMemory memory =
+                ModelImpl.of(model).engine().common().knowledge().memory().orElseThrow();
         assertThat(memory.articles(0)).isEqualTo(9);
         assertThat(memory.size()).isOne();
         assertThat(model.templates().list()).extracting(Template::line).containsExactly(FOOTER);
@@ -328,8 +330,8 @@ class TemplatesTest {
         Recipe recipe = Recipe.parse("recipe 1\ntokens\n" + family + "\nweighting tf=binary idf=no norm=none\n");
         Path file = folder.resolve("model.psm");
         ModelFile.write(
-                ModelImpl.linear(
-                        recipe, List.of(labels), Link.SOFTMAX, new double[2], new long[0], new double[0], knowledge),
+                ModelImpl.of(LinearEngine.of(
+                        recipe, List.of(labels), Link.SOFTMAX, new double[2], new long[0], new double[0], knowledge)),
                 file);
         return file;
     }

@@ -8,7 +8,7 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.cli.common.Console;
 import org.parasift.io.internal.document.InputDocument;
@@ -146,8 +146,7 @@ public final class ArticleOutcomes {
         tellLosses(console, tellsOffTopic ? emptied - offTopicEmptied : emptied);
         if (tellsOffTopic) {
             long kept = offTopic - offTopicDropped;
-            String about = ModelImpl.of(model)
-                    .topicModel()
+            String about = NewsModel.topicOf(model)
                     .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
                     .map(topic -> " (not about " + topic.name() + ")")
                     .orElse("");
@@ -172,7 +171,7 @@ public final class ArticleOutcomes {
     /** Reports the articles that the model's topic filter did not check, and why, unless that filter is disabled. */
     public synchronized void tellUnchecked(Console console, Model model) {
         if (model.judgesSubject() && unchecked.total() > 0) {
-            ModelImpl.of(model).topicModel().map(unchecked::describe).ifPresent(console::complain);
+            NewsModel.topicOf(model).map(unchecked::describe).ifPresent(console::complain);
         }
     }
 

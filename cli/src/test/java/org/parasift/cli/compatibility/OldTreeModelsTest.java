@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
 import org.parasift.train.Training;
 import org.parasift.train.internal.adapt.SiteAdapter;
@@ -61,7 +61,7 @@ class OldTreeModelsTest {
                 () -> training.startFrom(model),
                 () -> new FineTuner(model, 1),
                 () -> new SiteAdapter(model, List.of()));
-        assertThat(ModelImpl.of(model).fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)))
+        assertThat(FeatureWeights.of(model).fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)))
                 .isEmpty();
         assertThat(calls)
                 .allSatisfy(call -> assertThatIllegalArgumentException()

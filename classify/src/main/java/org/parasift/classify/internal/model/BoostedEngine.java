@@ -33,11 +33,6 @@ public final class BoostedEngine extends Engine {
         TreeSection.writeLinked(common().link(), trees, out);
     }
 
-    @Override
-    public Optional<TreeStages> trees() {
-        return Optional.of(stages());
-    }
-
     TreeStages stages() {
         return new TreeStages(new Trees(trees), Optional.empty(), Optional.empty());
     }

@@ -66,10 +66,6 @@ public abstract sealed class Engine permits LinearEngine, BoostedEngine, LabelTr
         return fineTuning().map(FineTuning::weights);
     }
 
-    public Optional<TreeStages> trees() {
-        return Optional.empty();
-    }
-
     public boolean canBeFineTuned() {
         return false;
     }

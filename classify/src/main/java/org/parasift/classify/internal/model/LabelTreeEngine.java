@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.model;
 
 import java.io.IOException;
-import java.util.Optional;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.math.tree.Trees;
@@ -29,11 +28,6 @@ final class LabelTreeEngine extends Engine {
     @Override
     Scorer scorerWithRules() {
         return scorer.withRules(common().omitted());
-    }
-
-    @Override
-    public Optional<TreeStages> trees() {
-        return Optional.of(stages());
     }
 
     TreeStages stages() {

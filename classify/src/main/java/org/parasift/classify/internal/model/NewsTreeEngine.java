@@ -228,11 +228,6 @@ final class NewsTreeEngine extends NewsEngine {
         return generation == Generation.NEWS_4;
     }
 
-    @Override
-    public Optional<TreeStages> trees() {
-        return Optional.of(stages());
-    }
-
     TreeStages stages() {
         return new TreeStages(
                 new Trees(scorer.trees()), scorer.smoothing(), scorer.second().map(Trees::new));

@@ -11,7 +11,6 @@ import org.parasift.classify.internal.score.RecurringLines;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.features.internal.family.MemoryColumns;
-import org.parasift.features.internal.recipe.Extractor;
 
 /** Joins an engine with the calibration, thresholds and templates of its model, and creates the analyzers. Immutable and thread-safe. */
 public final class Pipeline {
@@ -81,10 +80,6 @@ public final class Pipeline {
     /** Creates the passes and buffers for one thread. */
     public Analyzer analyzer() {
         return engine.analyzer(text, rules);
-    }
-
-    public Extractor extractor() {
-        return text.extractor();
     }
 
     /** Returns whether predictions depend on the article's site. */

@@ -38,7 +38,8 @@ public final class MarkupOptions {
 
     /** Validates the options and reads any named markup model. The text model may itself {@linkplain ModelImpl#usesMarkup ask for markup}. */
     public MarkupChoice read(ModelOption textModel, Model model) {
-        return read(textModel.isBuiltIn() || ModelImpl.of(model).usesMarkup());
+        return read(textModel.isBuiltIn()
+                || ModelImpl.of(model).metadata().options().usesMarkup());
     }
 
     private MarkupChoice read(boolean byDefault) {

@@ -22,6 +22,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.cli.common.Console;
@@ -252,14 +254,14 @@ public class ModelOption {
     /** Reads the model, opening a named file with the given loader. */
     public Model read(Console console, Loader loader) throws IOException {
         ModelImpl read = ModelImpl.of(readAsItIs(console, loader));
-        applyEncoderOption(read.recipe(), console);
+        applyEncoderOption(read.engine().recipe(), console);
         if (topicThreshold != null) {
-            if (read.topicModel().isEmpty()) {
+            if (NewsModel.topicOf(read).isEmpty()) {
                 throw new NoModelException(
                         shown()
                                 + ": --topic-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
             }
-            read = read.withSubjectThreshold(topicThreshold);
+            read = NewsModel.withTopicThreshold(read, topicThreshold);
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         read = keepUnrelated ? read.keepUnrelated() : read;
@@ -281,7 +283,7 @@ public class ModelOption {
      */
     public Model readForDecisions(Console console) throws IOException {
         Model read = read(console);
-        isCleaner = ModelImpl.of(read).isCleaner();
+        isCleaner = ModelLabels.of(read).isCleaner();
         return cleaningRefusal.isPresent() ? read.withDropLabels(read.dropLabels()) : read;
     }
 
@@ -367,7 +369,7 @@ public class ModelOption {
 
     /** Throws {@link NoModelException} unless site templates can be learned and applied with the model. */
     public void requireTemplateSupport(Model read) {
-        if (!ModelImpl.of(read).supportsTemplates()) {
+        if (!ModelLabels.of(read).supportsTemplates()) {
             throw new NoModelException(shown() + ": site templates require a model with the label "
                     + read.policy().dropLabel() + " and one other (its labels: " + String.join(", ", read.labels())
                     + ")" + (read.labels().size() == 2 ? "; " + DROP_LABEL_ADVICE : ""));

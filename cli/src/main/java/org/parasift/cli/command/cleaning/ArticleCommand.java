@@ -81,7 +81,7 @@ abstract class ArticleCommand extends JobCommand {
     /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
     final void load() throws IOException {
         Model read = model.readForDecisions(console);
-        EncoderMessages.stateLimit(console, ModelImpl.of(read).recipe());
+        EncoderMessages.stateLimit(console, ModelImpl.of(read).engine().recipe());
         coverage = model.templateCoverage();
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));

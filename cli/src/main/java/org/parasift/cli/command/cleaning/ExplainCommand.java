@@ -144,7 +144,7 @@ public final class ExplainCommand extends JobCommand {
     private Function<InputDocument.Text, String> paragraphExplainer() throws IOException {
         check(labels.isEmpty(), "--label requires a model from train --multi-label");
         Model read = model.readForDecisions(console);
-        EncoderMessages.stateLimit(console, ModelImpl.of(read).recipe());
+        EncoderMessages.stateLimit(console, ModelImpl.of(read).engine().recipe());
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read.manifest());
         modelLabels = read.labels();

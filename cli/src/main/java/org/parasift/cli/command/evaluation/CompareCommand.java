@@ -136,8 +136,8 @@ public final class CompareCommand extends BaseCommand {
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
         Model modelA = read(nameA);
         Model modelB = read(nameB);
-        columns.addFeatures(ModelImpl.of(modelA).featureColumns());
-        columns.addFeatures(ModelImpl.of(modelB).featureColumns());
+        columns.addFeatures(ModelImpl.of(modelA).engine().recipe().columnNames());
+        columns.addFeatures(ModelImpl.of(modelB).engine().recipe().columnNames());
         Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
         Corpus given = columns.readForModel(console, data, withColumns.manifest());
         if (TopicTrial.appliesTo(modelA, given) && TopicTrial.appliesTo(modelB, given)) {
@@ -152,8 +152,8 @@ public final class CompareCommand extends BaseCommand {
         Corpus corpus = ModelComparison.spelledLike(first, second, given);
         CorpusChecks.requireLabels(corpus, first.labels(), nameA.shown(), OTHER_LABELS);
         CorpusChecks.requireLabels(corpus, second.labels(), nameB.shown(), OTHER_LABELS);
-        EncoderMessages.encode(console, ModelImpl.of(first).recipe(), corpus);
-        EncoderMessages.encode(console, ModelImpl.of(second).recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(first).engine().recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(second).engine().recipe(), corpus);
         write(ModelComparison.of(first, second, pair, corpus, sampling()));
     }
 
@@ -169,7 +169,7 @@ public final class CompareCommand extends BaseCommand {
 
     private Model read(ModelOption name) throws IOException {
         Model model = name.read(console);
-        name.openEncoder(ModelImpl.of(model).recipe(), encoders);
+        name.openEncoder(ModelImpl.of(model).engine().recipe(), encoders);
         return anyTopic ? model.anySubject() : model;
     }
 

@@ -19,6 +19,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -128,11 +129,12 @@ public final class EvaluateCommand extends BaseCommand {
         List<String> labels = classifier.model().labels();
         Corpus corpus = UnknownLabels.skip(
                 all.spelledLike(labels), classifier.model(), columns.lenient() && !columns.strict(), console);
-        EncoderMessages.encode(console, ModelImpl.of(classifier.model()).recipe(), corpus);
+        EncoderMessages.encode(
+                console, ModelImpl.of(classifier.model()).engine().recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation evaluation = Evaluation.of(classifier, corpus, intervals);
         // Counting characters classifies every row again, and the summary does not show them.
-        boolean isCleaner = ModelImpl.of(classifier.model()).isCleaner();
+        boolean isCleaner = ModelLabels.of(classifier.model()).isCleaner();
         Optional<RemovedCharacters> removed = (isBrief() || !isCleaner) && !json.isWanted()
                 ? Optional.empty()
                 : evaluation.decided().map(any -> removedCharacters(classifier, evaluation));

@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
@@ -109,35 +114,39 @@ public final class InspectCommand extends BaseCommand {
             console.out().write(ModelJson.of(model).text(features));
             return;
         }
-        String size = model.trees()
+        String size = ModelDescription.trees(model.engine())
+                .map(TreeStages::first)
                 .map(trees -> trees.columns().size() + " columns under " + NumberFormats.count(trees.size(), "tree"))
-                .orElseGet(() -> model.network().isPresent() ? "read by a network" : Integer.toString(model.size()));
+                .orElseGet(() -> NetworkModel.find(model).isPresent()
+                        ? "read by a network"
+                        : Integer.toString(FeatureWeights.of(model).size()));
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOutput.bytes(model).length + " bytes"
                 + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
-                + "\nlink         " + model.link() + "\n"
-                + featureColumns(model.featureColumns()));
-        model.fineTuning()
+                + "\nlink         " + model.engine().common().link() + "\n"
+                + featureColumns(model.engine().recipe().columnNames()));
+        model.engine()
+                .fineTuning()
                 .ifPresent(tuning -> text.append("fine-tuning  "
-                        + NumberFormats.count(model.size(), "feature")
+                        + NumberFormats.count(FeatureWeights.of(model).size(), "feature")
                         + ", scale " + NumberFormats.score(tuning.scale()) + ", bias " + Figures.signed(tuning.bias())
                         + "\n"));
-        model.engine()
-                .trees()
+        ModelDescription.trees(model.engine())
                 .flatMap(TreeStages::smoothing)
                 .ifPresent(how -> text.append("runs         score " + how.output()
                         + " is smoothed over up to four paragraphs, with a bonus of " + NumberFormats.score(how.step())
                         + " for each further one\n"));
-        text.append("calibration  " + calibration(model.calibration()) + "\n");
-        if (model.isCleaner()) {
+        text.append("calibration  " + calibration(model.metadata().calibration()) + "\n");
+        if (ModelLabels.of(model).isCleaner()) {
             text.append("decisions    P(" + String.join(" or ", model.dropLabels()) + "): "
                     + Figures.thresholds(model.policy()) + "\n");
         }
-        if (!model.thresholds().isEmpty() || !model.labelThresholds().isEmpty()) {
+        if (!ModelLabels.of(model).thresholds().isEmpty()
+                || !model.labelThresholds().isEmpty()) {
             text.append("threshold    " + TrainingText.labelRule(model) + "\n");
         }
-        model.topicModel()
+        NewsModel.topicOf(model)
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + NumberFormats.score(topic.threshold()) + ", review below "
                         + NumberFormats.score(topic.review())
@@ -152,12 +161,15 @@ public final class InspectCommand extends BaseCommand {
                     + NumberFormats.grouped(labelled.size() - relevant) + " off-topic\n");
         }
         text.append(
-                model.removesUnrelated()
+                NetworkModel.find(model).filter(NetworkModel::removesUnrelated).isPresent()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"
                         : "");
-        text.append(provenance(model.recipe(), model.manifest()));
-        text.append(model.trees().map(this::splits).orElse(""));
-        text.append(strongest(model.labels(), model::strongestTerms));
+        text.append(provenance(model.engine().recipe(), model.manifest()));
+        text.append(ModelDescription.trees(model.engine())
+                .map(TreeStages::first)
+                .map(this::splits)
+                .orElse(""));
+        text.append(strongest(model.labels(), FeatureWeights.of(model)::strongestTerms));
         console.out().write(text.append(isBrief() ? ModelSummary.MORE : ""));
     }
 

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.parasift.classify.WordEffect;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
@@ -25,10 +27,10 @@ record ModelJson(
         return new ModelJson(
                 model.labels(),
                 false,
-                model.thresholds(),
-                model.featureColumns(),
-                model::strongestWords,
-                model.recipe(),
+                ModelLabels.of(model).thresholds(),
+                model.engine().recipe().columnNames(),
+                FeatureWeights.of(model)::strongestWords,
+                model.engine().recipe(),
                 model.manifest());
     }
 

@@ -16,6 +16,8 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.evaluation.TuningGoal.OfLabel;
@@ -151,12 +153,12 @@ public final class TuneCommand extends BaseCommand {
     }
 
     private TuningReport store(Model changed) {
-        OptionalDouble topic = ModelImpl.of(changed).topicModel().stream()
+        OptionalDouble topic = NewsModel.topicOf(changed).stream()
                 .mapToDouble(TopicModel::threshold)
                 .findFirst();
-        TuningReport report = stored(ModelImpl.of(changed).thresholds(), topic, writer(changed));
+        TuningReport report = stored(ModelLabels.of(changed).thresholds(), topic, writer(changed));
         String cleaning =
-                ModelImpl.of(changed).isCleaner() ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n" : "";
+                ModelLabels.of(changed).isCleaner() ? "cleaning  " + Figures.thresholds(changed.policy()) + "\n" : "";
         return new TuningReport(report.text() + cleaning, report.json(), report.tuned(), report.objection());
     }
 
@@ -207,7 +209,7 @@ public final class TuneCommand extends BaseCommand {
         Model old = model.forLabels(read, all, console);
         Corpus corpus =
                 UnknownLabels.skip(all.spelledLike(old.labels()), old, columns.lenient() && !columns.strict(), console);
-        EncoderMessages.encode(console, ModelImpl.of(old).recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(old).engine().recipe(), corpus);
         if (given.ofLabel().isEmpty()) {
             return report(
                     DropTuning.of(old, corpus, given.ofRemovals(), Optional.ofNullable(review), unit.isSite(), anyway));

@@ -6,7 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.FeatureWeights;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.result.Outcome;
@@ -48,11 +54,12 @@ record NextSteps(
 
     private static String contents(Model model) {
         ModelImpl parts = ModelImpl.of(model);
-        String features = NumberFormats.count(parts.size(), "feature");
-        String tuned = parts.fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
-        return parts.trees()
+        String features = NumberFormats.count(FeatureWeights.of(parts).size(), "feature");
+        String tuned = parts.engine().fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
+        return ModelDescription.trees(parts.engine())
+                .map(TreeStages::first)
                 .map(trees -> NumberFormats.count(trees.size(), "tree") + tuned)
-                .orElse(parts.network().isPresent() ? "a network" + tuned : features);
+                .orElse(NetworkModel.find(parts).isPresent() ? "a network" + tuned : features);
     }
 
     private String advice() {
@@ -89,11 +96,11 @@ record NextSteps(
         ModelImpl model = ModelImpl.of(run.model());
         if (run.corpus().standalone()) {
             return TrainingText.nextCommand("predict", file, reading)
-                    + (model.isNews() ? TrainingText.nextCommand("clean", file) : "");
+                    + (NewsModel.find(model).isPresent() ? TrainingText.nextCommand("clean", file) : "");
         }
         boolean readsTexts =
-                run instanceof Outcome.FromScratch && !model.recipe().readsLayout();
+                run instanceof Outcome.FromScratch && !model.engine().recipe().readsLayout();
         String labelling = readsTexts ? "predict" : "classify";
-        return TrainingText.nextCommand(model.isCleaner() ? "clean" : labelling, file, reading);
+        return TrainingText.nextCommand(ModelLabels.of(model).isCleaner() ? "clean" : labelling, file, reading);
     }
 }

@@ -3,7 +3,7 @@ package org.parasift.cli.command.training;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -22,7 +22,7 @@ final class OwnTopicText {
 
     /** Returns the summary; {@code recallGiven} says whether the user chose the recall. */
     static String of(String source, OwnTopicModel result, boolean recallGiven, Wording wording) {
-        TopicModel filter = ModelImpl.of(result.model()).topicModel().orElseThrow();
+        TopicModel filter = NewsModel.topicOf(result.model()).orElseThrow();
         OperatingPoint selected = result.selected();
         StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
                 + "languages " + languages(filter) + "\n"

@@ -8,7 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.words.StrongestTerms.Term;
 import org.parasift.cli.output.MultiLabelText;
@@ -81,7 +83,7 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording 
                                 + NumberFormats.score(scores.macroF1()))));
         threshold(screen, model);
         settings(screen, run.choice().best(), run.choice().tried().size(), TrainerName.of(model.manifest()));
-        screen.add("encoder", encoder.summary(ModelImpl.of(model).recipe()));
+        screen.add("encoder", encoder.summary(ModelImpl.of(model).engine().recipe()));
     }
 
     private void fineTuning(Screen screen, Outcome.FineTuning run) {
@@ -116,18 +118,18 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording 
     private void scores(Screen screen, Outcome.SingleLabel run, boolean ofRemovals) {
         Evaluation evaluation = run.evaluation();
         Model model = run.model();
-        screen.detail("columns", DataLines.columns(ModelImpl.of(model).recipe()))
+        screen.detail("columns", DataLines.columns(ModelImpl.of(model).engine().recipe()))
                 .add("held out", DataLines.heldOut(run.split()));
         if (evaluation.onTrainingData()) {
             return;
         }
         Optional<String> cleaning = evaluation
                 .decided()
-                .filter(any -> !ofRemovals && ModelImpl.of(model).isCleaner())
+                .filter(any -> !ofRemovals && ModelLabels.of(model).isCleaner())
                 .map(decided -> cleaning(decided, Predictions.removedLabel(evaluation, decided), model));
         String f1 = cleaning.isPresent() ? "label F1" : "F1";
         Function<String, List<String>> words =
-                label -> words(ModelImpl.of(model).strongestTerms(label));
+                label -> words(FeatureWeights.of(model).strongestTerms(label));
         screen.table(LabelRows.of(evaluation.scores(), f1, words)::lines);
         examples.addTo(screen, evaluation);
         screen.add("cleaning", cleaning.stream().toList());
@@ -171,7 +173,7 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording 
     }
 
     private static void threshold(Screen screen, Model model) {
-        if (!ModelImpl.of(model).thresholds().isEmpty()) {
+        if (!ModelLabels.of(model).thresholds().isEmpty()) {
             screen.add("threshold", TrainingText.labelRule(model));
         } else if (model.labelThresholds().size() == 2) {
             screen.add("threshold", "chosen for macro F1: " + TrainingText.labelRule(model));

@@ -19,6 +19,8 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.cli.common.options.WholeLinesOption;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
@@ -45,7 +47,7 @@ public record ArticleSummary(
         StringBuilder text = new StringBuilder(line(document.id()
                 + topic.map(found -> " (topic: " + describe(found) + ")").orElse("")));
         if (topic.isPresent() && topic.get().probability().isPresent()) {
-            String name = scoring.model().topicModel().orElseThrow().name();
+            String name = NewsModel.topicOf(scoring.model()).orElseThrow().name();
             text.append(detail(ContributionList.inLine(scoring.topicReasons(), name, room())));
         }
         Map<Integer, List<RemovedSpan>> removed = cleaned.removed().stream()

@@ -24,7 +24,10 @@ import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.cli.output.Figures;
@@ -93,7 +96,9 @@ public final class ParagraphExplanations {
         Map<Integer, String> segments = explainSegments(document, cleaned);
         ModelImpl model = ModelImpl.of(classifier.model());
         IntFunction<List<String>> around =
-                model.isNews() || model.recipe().readsLayout() ? context.of(article) : _ -> List.of();
+                NewsModel.find(model).isPresent() || model.engine().recipe().readsLayout()
+                        ? context.of(article)
+                        : _ -> List.of();
         boolean isFiltered =
                 topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         // A single paragraph that passes the topic filter can still get its score from the topic.
@@ -149,7 +154,7 @@ public final class ParagraphExplanations {
 
     /** The features of a linear model or of trees are the reason themselves. */
     private static boolean hasNetwork(Model model) {
-        return ModelImpl.of(model).network().isPresent();
+        return NetworkModel.find(model).isPresent();
     }
 
     private static Map<Paragraph, String> removalReasons(CleaningResult cleaned) {
@@ -211,7 +216,7 @@ public final class ParagraphExplanations {
     }
 
     private void explainTopic(StringBuilder text, InputDocument.Text document, ArticleScoring scoring, Topic topic) {
-        TopicModel filter = scoring.model().topicModel().orElseThrow();
+        TopicModel filter = NewsModel.topicOf(scoring.model()).orElseThrow();
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + oneLine(document.title())) + "\n");
         text.append("topic: " + topic.status().field());
         if (topic.probability().isEmpty()) {
@@ -247,12 +252,10 @@ public final class ParagraphExplanations {
         }
         // A network or a second stage scores boilerplate and text from unrelated articles together.
         boolean both = why.output() == 0
-                && ModelImpl.of(read)
-                        .engine()
-                        .trees()
+                && ModelDescription.trees(ModelImpl.of(read).engine())
                         .map(stages -> stages.second().isPresent())
                         .orElse(true);
-        boolean several = ModelImpl.of(read).isNews() && why.output() < TAKEN_FOR.size() && !both;
+        boolean several = NewsModel.find(read).isPresent() && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
         contributions.append(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.cli.Run;
 import org.parasift.io.internal.write.Csv;
 
@@ -77,7 +78,10 @@ class DoubtfulArticlesTest {
     void aModelNamesItsOwnThreshold() throws IOException {
         ModelImpl builtIn = ModelImpl.of(ParagraphClassifier.builtIn().model());
         Path model = root.resolve("own.psm");
-        ModelFile.write(builtIn.withNewsTopic(builtIn.topicModel().orElseThrow().withThresholds(0, 0.625)), model);
+        ModelFile.write(
+                NewsModel.of(builtIn)
+                        .withTopic(NewsModel.topicOf(builtIn).orElseThrow().withThresholds(0, 0.625)),
+                model);
         Path report = root.resolve("report.html");
         assertThat(clean(table(TALKS, FOOTBALL), "-m", model, "--report", report)
                         .err())

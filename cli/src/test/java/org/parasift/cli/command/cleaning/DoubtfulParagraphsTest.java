@@ -21,6 +21,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Browser;
@@ -60,7 +61,8 @@ class DoubtfulParagraphsTest {
         double[] weights = names.byKey().values().stream()
                 .flatMapToDouble(name -> DoubleStream.of(LOG_ODDS.getOrDefault(name, 0.0), 0))
                 .toArray();
-        Model model = ModelImpl.linear(recipe, List.of("junk", "news"), Link.SOFTMAX, new double[2], keys, weights);
+        Model model = ModelImpl.of(
+                LinearEngine.of(recipe, List.of("junk", "news"), Link.SOFTMAX, new double[2], keys, weights));
         ModelFile.write(model.withPolicy(new DecisionPolicy("junk", 0.3, 0.8)), root.resolve("model.psm"));
     }
 

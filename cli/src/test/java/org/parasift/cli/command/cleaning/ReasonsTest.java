@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.common.ExitCode;
@@ -38,7 +38,7 @@ class ReasonsTest {
         Path model = Files.write(
                 root.resolve("undecided.psm"),
                 ModelOutput.bytes(
-                        ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(undecided)));
+                        NewsModel.of(ParagraphClassifier.builtIn().model()).withTopic(undecided)));
 
         assertThat(Run.in(root, STORY, "classify", "-", "-m", model, "--to=text")
                         .out())

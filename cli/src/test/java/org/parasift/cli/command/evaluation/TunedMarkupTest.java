@@ -18,14 +18,16 @@ class TunedMarkupTest {
 
     @Test
     void theBuiltInModelKeepsItsMarkupModel() throws IOException {
-        assertThat(ModelImpl.of(tune("built-in")).usesMarkup()).isTrue();
+        assertThat(ModelImpl.of(tune("built-in")).metadata().options().usesMarkup())
+                .isTrue();
     }
 
     @Test
     void aModelFromScratchGetsNone() throws IOException {
         Path linear = root.resolve("linear.psm");
         Run.in(root, "", "train", Run.SEEDS, "--recipe=words", "-o", linear).succeeded();
-        assertThat(ModelImpl.of(tune(linear.toString())).usesMarkup()).isFalse();
+        assertThat(ModelImpl.of(tune(linear.toString())).metadata().options().usesMarkup())
+                .isFalse();
     }
 
     private Model tune(String model) throws IOException {

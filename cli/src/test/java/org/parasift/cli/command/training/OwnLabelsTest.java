@@ -161,6 +161,7 @@ class OwnLabelsTest {
         assertThat(use("", "predict", table).err()).doesNotContain("use clean");
 
         train(table, "--from-scratch");
-        assertThat(ModelImpl.of(ModelFile.read(model())).canBeFineTuned()).isFalse();
+        assertThat(ModelImpl.of(ModelFile.read(model())).engine().canBeFineTuned())
+                .isFalse();
     }
 }

@@ -76,7 +76,8 @@ class TrainTopicTest {
                 .isEqualTo(Run.in(root, "", "classify", page, "--any-topic").out())
                 .isNotEqualTo(Run.in(root, "", "classify", page, "-m", model, "--text-only")
                         .out());
-        assertThat(ModelImpl.of(ModelFile.read(model)).usesMarkup()).isTrue();
+        assertThat(ModelImpl.of(ModelFile.read(model)).metadata().options().usesMarkup())
+                .isTrue();
     }
 
     @Test

@@ -6,6 +6,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
+import org.parasift.classify.internal.model.NetworkModel;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 
 /** Computes a short string that identifies a model with its settings, so that a resumed run can tell if they changed. */
@@ -14,12 +17,19 @@ public final class ModelFingerprint {
 
     public static String of(Model given) {
         ModelImpl model = ModelImpl.of(given);
-        return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
-                + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.cleansOtherLanguages() ? " languages" : "")
-                + (model.removesUnrelated() ? " unrelated" : "")
+        return checksum(model.manifest() + " " + model.policy() + " "
+                + model.metadata().calibration()
+                + NewsModel.topicOf(model).map(topic -> " " + topic.threshold()).orElse("")
+                + (NewsModel.find(model).filter(NewsModel::cleansOtherLanguages).isPresent() ? " languages" : "")
+                + (NetworkModel.find(model)
+                                .filter(NetworkModel::removesUnrelated)
+                                .isPresent()
+                        ? " unrelated"
+                        : "")
                 + (model.labelThresholds().isEmpty() ? "" : " labels " + model.labelThresholds())
-                + (model.thresholds().isEmpty() ? "" : " thresholds " + model.thresholds())
+                + (ModelLabels.of(model).thresholds().isEmpty()
+                        ? ""
+                        : " thresholds " + ModelLabels.of(model).thresholds())
                 + (model.dropLabels().size() < 2 ? "" : " drops " + model.dropLabels())
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }

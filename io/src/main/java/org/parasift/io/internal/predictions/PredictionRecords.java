@@ -7,6 +7,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.document.InputDocument;
@@ -100,7 +101,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     /** A model that removes nothing has no decisions to show, unless phrase rules make some. */
     private boolean hasDecisions(CleanedArticle result) {
         return reasons
-                || (isCleaner && CleaningResult.of(result).scoring().model().isCleaner());
+                || (isCleaner
+                        && ModelLabels.of(CleaningResult.of(result).scoring().model())
+                                .isCleaner());
     }
 
     private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit, boolean hasDecisions) {

@@ -8,6 +8,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.recipe.Recipe;
@@ -33,7 +34,7 @@ public sealed interface TextPredictor {
     default Recipe recipe() {
         return switch (this) {
             case SingleLabel(ParagraphClassifier classifier) ->
-                ModelImpl.of(classifier.model()).recipe();
+                ModelImpl.of(classifier.model()).engine().recipe();
             case MultiLabel(MultiLabelClassifier classifier) ->
                 MultiLabelModelImpl.of(classifier.model()).recipe();
         };
@@ -92,14 +93,14 @@ public sealed interface TextPredictor {
 
         @Override
         public boolean findsBoilerplate() {
-            return ModelImpl.of(classifier.model()).isNews();
+            return NewsModel.find(classifier.model()).isPresent();
         }
 
         @Override
         public boolean usesContext() {
             return findsBoilerplate()
                     || manifest().containsKey(TrainedOn.SKETCHES)
-                    || ModelImpl.of(classifier.model()).recipe().families().stream()
+                    || ModelImpl.of(classifier.model()).engine().recipe().families().stream()
                             .anyMatch(FeatureFamily::usesContext);
         }
 

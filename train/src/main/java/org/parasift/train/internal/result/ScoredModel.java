@@ -48,7 +48,8 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
         boolean isHeldOut = corpus.counted().stream()
                 .anyMatch(row -> !known.contains(row.article().id()));
         SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        TrainingManifest.of(corpus, split, evaluation, ModelImpl.of(tuned).recipe(), TrainerSpec.USUAL, seed)
+        TrainingManifest.of(
+                        corpus, split, evaluation, ModelImpl.of(tuned).engine().recipe(), TrainerSpec.USUAL, seed)
                 .forEach((key, value) -> {
                     if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && isHeldOut)) {
                         manifest.putIfAbsent(key, value);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
@@ -91,7 +91,8 @@ final class TextTuningRoute implements Route<Outcome> {
         }
         List<Prediction> ofScratch = scratch.training().predictions(labelOptions);
         Model tuned = onAll.join();
-        boolean allowsThresholds = ModelImpl.of(tuned).singleTexts().isPresent();
+        boolean allowsThresholds =
+                NetworkModel.find(tuned).flatMap(NetworkModel::singleTexts).isPresent();
         ThresholdChoice thresholds =
                 ThresholdChoice.of(folds, labels, allowsThresholds ? labelOptions : labelOptions.withoutSelection());
         List<Prediction> ofTuned = thresholds.predictions();

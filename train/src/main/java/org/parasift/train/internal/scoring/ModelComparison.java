@@ -14,7 +14,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
@@ -248,7 +248,7 @@ public record ModelComparison(
     /** A cleaner, and a model that is compared with a news model, is scored by what it removes. */
     private static List<Prediction> predict(
             ParagraphClassifier classifier, List<String> labels, List<Example> rows, boolean comparesRemovals) {
-        return comparesRemovals || ModelImpl.of(classifier.model()).isCleaner()
+        return comparesRemovals || ModelLabels.of(classifier.model()).isCleaner()
                 ? Predictions.decisions(classifier, labels, rows)
                 : Prediction.of(classifier, labels, rows);
     }

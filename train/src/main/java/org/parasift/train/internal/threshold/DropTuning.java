@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
@@ -131,7 +131,7 @@ public record DropTuning(
         // The predicted label follows the drop threshold. A threshold on the sum of several labels belongs to none of
         // them.
         if (!keepsOwn && dropped.size() == 1) {
-            model = ModelImpl.of(model)
+            model = ModelLabels.of(model)
                     .withThreshold(dropped.getFirst(), model.policy().drop());
         }
         return model.withManifest(manifest());

@@ -14,7 +14,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
+import org.parasift.classify.internal.model.SelfChecks;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -101,7 +102,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
         TopicModel topic = TopicTraining.fit(name, stories, language, vectors, seed)
                 .withThresholds(selected.threshold(), RecallThreshold.EVEN);
         Model model =
-                ModelImpl.of(base).withManifest(manifest).withNewsTopic(topic).withGolden(Fitter.GOLDEN);
+                SelfChecks.record(NewsModel.of(base.withManifest(manifest)).withTopic(topic), Fitter.GOLDEN);
         List<Problem> warnings =
                 new ArrayList<>(languageWarning(topic).map(Problem::of).stream().toList());
         if (!topic.languages().isEmpty()) {
@@ -151,7 +152,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
 
     private List<Scored> score(
             TopicModel model, int fold, List<Example> rows, List<TopicExample> examples, int[] clusters) {
-        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(base).withNewsTopic(model));
+        ArticleClassifier classifier = ArticleClassifier.of(NewsModel.of(base).withTopic(model));
         List<Scored> scored = new ArrayList<>();
         for (Example row : rows) {
             TopicExample example = examples.get(index(row));

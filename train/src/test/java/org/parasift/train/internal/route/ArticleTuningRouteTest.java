@@ -25,6 +25,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Recipe;
@@ -68,8 +69,8 @@ class ArticleTuningRouteTest {
         AnalyzedPage page = new AnalyzedPage();
         page.open("treaty", Tokenizer.standard());
         long[] key = {new ArticleWords().count(page, "").key(0)};
-        return ModelImpl.of(HandSetNetwork.droppingShortLines(recipe))
-                .withNewsTopic(TopicModel.of(-5, key, new double[] {100}, IdfTable.of(key, new float[] {1}), 0.5, 0.5));
+        return NewsModel.of(HandSetNetwork.droppingShortLines(recipe))
+                .withTopic(TopicModel.of(-5, key, new double[] {100}, IdfTable.of(key, new float[] {1}), 0.5, 0.5));
     }
 
     /** Has two paragraphs of story, an advertisement that the base model misses, and a short line that it finds. */
@@ -233,7 +234,7 @@ class ArticleTuningRouteTest {
                         .fit(corpus(labelled(POLITICS, 0, 9, true)))
                         .policy())
                 .isEqualTo(strict.policy());
-        assertThat(ModelImpl.of(model).pipeline().extractor().denseKeys())
+        assertThat(ModelImpl.of(model).engine().extractor().denseKeys())
                 .anyMatch(ModelImpl.of(model).engine().featureWeights().orElseThrow()::has);
         assertThat(decisions(model, POLITICS))
                 .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
@@ -312,6 +313,6 @@ class ArticleTuningRouteTest {
         }
         Outcome.FineTuning result = run(base().keepOtherLanguages(), corpus(rows.stream()));
         assertThat(result.selection().reason()).contains("language");
-        assertThat(ModelImpl.of(result.model()).canBeFineTuned()).isFalse();
+        assertThat(ModelImpl.of(result.model()).engine().canBeFineTuned()).isFalse();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.train.Runs;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -165,7 +165,7 @@ class ScratchRouteTest {
         Evaluation again = Evaluation.of(reloaded(result), CorpusReader.readCsv(csv, columns));
         assertThat(again.scores().accuracy()).isEqualTo(1);
         Outcome.SingleLabel compact = Runs.train(data, options.maxFeatures(20), Progress.NONE);
-        assertThat(ModelImpl.of(compact.model()).size()).isEqualTo(20);
+        assertThat(FeatureWeights.of(compact.model()).size()).isEqualTo(20);
         assertThat(compact.evaluation().scores().accuracy()).isEqualTo(1);
         assertThat(reloaded(compact).strongestWords("sport")).isNotEmpty();
     }
