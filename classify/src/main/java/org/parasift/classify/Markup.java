@@ -3,7 +3,7 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.io.InputStream;
 import org.parasift.classify.internal.classifier.MarkupSetting;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 
 /**
  * Selects how a classifier reads a {@link WebPage}: by its text alone, or with a model of its markup and layout. Immutable

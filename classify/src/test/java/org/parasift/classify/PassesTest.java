@@ -15,10 +15,10 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

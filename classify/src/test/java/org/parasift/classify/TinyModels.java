@@ -17,20 +17,17 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.FeatureWeights;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.LinearEngine;
-import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.ModelLabels;
 import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.NewsParts;
-import org.parasift.classify.internal.model.TextScores;
-import org.parasift.classify.internal.model.TopicFilter;
-import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.language.SampleScorer;
 import org.parasift.classify.internal.parts.markup.BlockRows;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.markup.PageTree;
 import org.parasift.classify.internal.parts.markup.WordingScore;
@@ -49,6 +46,8 @@ import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
 import org.parasift.classify.internal.parts.topic.TopicEvidence;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.classify.internal.parts.topic.TopicTerms;
 import org.parasift.classify.internal.parts.unrelated.Content;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
@@ -199,9 +198,9 @@ final class TinyModels {
                 .build("", "", PageMetadata.NONE, List.of(), "", "")
                 .tree();
         BlockRows first = BlockRows.of(page, wording);
-        TextScores scores = TextScores.of(List.of("wording"), new double[1], KEYS, new double[] {1, -1});
+
         return MarkupModel.of(
-                scores,
+                wording.weights(),
                 stump(first.columns()),
                 stump(first.secondStage(new double[0]).columns()),
                 Map.of());

@@ -49,7 +49,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.classify.internal.pipeline.unit.Pass;
+import org.parasift.classify.internal.unit.Pass;
 import org.parasift.io.internal.output.Checkpoint;
 import org.parasift.io.internal.output.OutputFiles;
 import org.parasift.io.internal.output.ReplacementPlan;

@@ -39,7 +39,7 @@ class ClassifyLayersTest {
             "legacy..",
             "pipeline",
             "parts..",
-            "pipeline.unit",
+            "unit",
             "score",
             "format..",
             "math..",

@@ -12,7 +12,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.internal.markup.MarkupChoice;

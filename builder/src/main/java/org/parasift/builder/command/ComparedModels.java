@@ -10,7 +10,7 @@ import org.parasift.builder.development.ComparedModel;
 import org.parasift.builder.development.ModelPair;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.cli.common.Console;
 import org.parasift.cli.common.NoModelException;
 import org.parasift.cli.common.options.ModelOption;

@@ -9,7 +9,7 @@ import org.parasift.classify.Markup;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.ParagraphSplitter;
 

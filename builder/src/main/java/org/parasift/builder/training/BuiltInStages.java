@@ -27,8 +27,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.model.SelfChecks;
-import org.parasift.classify.internal.model.TopicFilter;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.settings.Settings;
 

@@ -28,11 +28,11 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.cli.common.ExitCode;
 import org.parasift.text.Article;
 

@@ -8,7 +8,7 @@
  *   <li>{@code legacy} has the parts and passes of the tree models of old releases.
  *   <li>{@code pipeline} runs the passes of a prediction in order, and makes the decisions.
  *   <li>{@code parts} has the parts of a model, such as the network, each with its weights and passes.
- *   <li>{@code pipeline.unit} has the table that the passes read and write.
+ *   <li>{@code unit} has the table that the passes read and write.
  *   <li>{@code score} computes and explains the scores of units.
  *   <li>{@code format} encodes the sections of a model file.
  *   <li>{@code math}, {@code text} and {@code file} are tools that know no model.

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Counts the articles that the topic filter did not check, by cause. Not thread-safe. */

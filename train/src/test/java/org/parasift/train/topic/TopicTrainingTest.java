@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.topic.MainLanguage;

@@ -25,7 +25,7 @@ import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.measures.PageScore;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.internal.json.JsonWriter;
 import org.parasift.io.internal.markup.MarkupChoice;

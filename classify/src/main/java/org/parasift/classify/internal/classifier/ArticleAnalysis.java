@@ -12,8 +12,8 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.TemplateScorer;
-import org.parasift.classify.internal.pipeline.unit.DecisionCause;
-import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.DecisionCause;
+import org.parasift.classify.internal.unit.ScoredSegment;
 
 /**
  * Holds everything that cleaning needs to know about an article, except the reasons for its predictions. Immutable, so it

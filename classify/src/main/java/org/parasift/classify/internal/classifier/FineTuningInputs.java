@@ -2,10 +2,10 @@ package org.parasift.classify.internal.classifier;
 
 import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.sparse.FeatureBuffer;

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.markup.BlockScores;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.classify.internal.pipeline.ScoredPage;
@@ -19,7 +19,7 @@ public final class MarkupSetting {
     /** A stored text model may ask for an earlier built-in markup model. */
     public static final MarkupSetting BUILT_IN = new MarkupSetting(
             text -> text.metadata().options().usesMarkup()
-                    ? MarkupModel.builtInFor(text.metadata().options())
+                    ? MarkupModel.builtInFor(text.metadata().options().markupRelease())
                     : MarkupModel.builtIn(),
             false);
 

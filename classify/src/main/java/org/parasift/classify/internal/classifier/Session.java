@@ -7,9 +7,9 @@ import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.internal.column.MissingColumnException;
 import org.parasift.text.Article;
 

@@ -25,7 +25,7 @@ import org.parasift.classify.internal.cleaning.HeaderRules.KeptLines;
 import org.parasift.classify.internal.cleaning.Predictions.Entry;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.classify.internal.text.cut.ParagraphCuts;
 import org.parasift.classify.internal.text.cut.SegmentCuts;
 import org.parasift.text.Article;

@@ -1,10 +1,10 @@
 package org.parasift.classify.internal.legacy;
 
 import java.util.function.Function;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

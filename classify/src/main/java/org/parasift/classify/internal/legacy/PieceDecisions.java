@@ -9,14 +9,14 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.DecisionCause;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.units.Segment;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.DecisionCause;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */

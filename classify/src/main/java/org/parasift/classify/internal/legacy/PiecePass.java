@@ -5,14 +5,14 @@ import java.util.List;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.classify.internal.text.units.UnitLayout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /** Corrects the scores of the pieces of divided paragraphs, which were computed as if each were a whole paragraph. */
 public final class PiecePass implements Pass {

@@ -6,11 +6,11 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
 
 /** Gives the score of the segmenter's trees, and explains it as the score of a paragraph plus one adjustment. */
 public record PieceScorer(OutputLayer outputLayer, UnitScores asParagraph, double logOdds) implements UnitScorer {

@@ -12,14 +12,14 @@ import org.parasift.classify.internal.parts.markup.BlockModel;
 import org.parasift.classify.internal.parts.markup.BlockScores;
 import org.parasift.classify.internal.parts.markup.PageTree;
 import org.parasift.classify.internal.parts.markup.TextPage;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** Fills the scores of all units with the scorer that suits the article's language. */

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Rescues story sentences that have boilerplate attached. Each such unit is reduced to its most story-like sentence,

@@ -2,12 +2,12 @@ package org.parasift.classify.internal.legacy;
 
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Takes the topic from the paragraph trees, which have an output for it in models of format versions 1 and 2. Each

@@ -13,11 +13,11 @@ import org.parasift.classify.internal.pipeline.DecisionRules;
 import org.parasift.classify.internal.pipeline.LinePass;
 import org.parasift.classify.internal.pipeline.PageReading;
 import org.parasift.classify.internal.pipeline.Passes;
-import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
 import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.recipe.Recipe;
 

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.model;
 import java.util.Optional;
 import java.util.StringJoiner;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.classify.internal.text.LabelList;
 
 /** Describes any kind of model. */

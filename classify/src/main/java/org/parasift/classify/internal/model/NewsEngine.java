@@ -15,6 +15,8 @@ import org.parasift.classify.internal.parts.language.RuleBasedDetector;
 import org.parasift.classify.internal.parts.markup.BlockModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.DecisionRules;
 import org.parasift.classify.internal.score.Scorer;

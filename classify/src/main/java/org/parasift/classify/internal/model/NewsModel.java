@@ -8,6 +8,8 @@ import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 
 /** A model that is known to read each paragraph in the context of its article. Immutable. */
 public final class NewsModel {

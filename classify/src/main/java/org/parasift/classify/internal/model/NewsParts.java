@@ -10,7 +10,10 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 
 /**
  * The optional parts that news models have in common.

@@ -32,6 +32,7 @@ import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.PassSettings;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
 import org.parasift.classify.internal.parts.topic.TopicPass;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.DecisionPass;
@@ -40,8 +41,6 @@ import org.parasift.classify.internal.pipeline.LineResultPass;
 import org.parasift.classify.internal.pipeline.PageReading;
 import org.parasift.classify.internal.pipeline.Passes;
 import org.parasift.classify.internal.pipeline.UnitSegments;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.Scorer;
@@ -51,6 +50,8 @@ import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.text.lines.JoiningRules;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineJoiner;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.SegmentFinder;
 
 /** An old news model whose trees score boilerplate, unrelated text and, up to format version 2, the topic. */
 final class NewsTreeEngine extends NewsEngine {

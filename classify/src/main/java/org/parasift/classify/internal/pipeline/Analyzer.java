@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.markup.MarkupScorer;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedPass;
-import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
-import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
-import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.ArticleAnalyzer;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.SegmentFinder;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /**

@@ -6,12 +6,12 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.parts.settings.FixedRule;
-import org.parasift.classify.internal.pipeline.unit.DecisionCause;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.unit.DecisionCause;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Decides each unit of a text or web page: by the model's thresholds, then by safeguards against weak evidence.

@@ -5,8 +5,8 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.template.TemplatePass;
-import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
 
 /**
  * What turns the probabilities of any kind of model into decisions. Immutable and thread-safe.

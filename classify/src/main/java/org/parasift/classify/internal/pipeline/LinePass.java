@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.pipeline;
 
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** Makes each paragraph of an article a unit. A single text is one unit. */

@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.parasift.classify.Basis;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
@@ -16,6 +13,9 @@ import org.parasift.classify.internal.text.lines.LineForm;
 import org.parasift.classify.internal.text.units.SourceRange;
 import org.parasift.classify.internal.text.units.SourceRange.Role;
 import org.parasift.classify.internal.text.units.UnitLayout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Derives the result of each range and line from the decided units. Units that may be one sentence share the result of

@@ -7,10 +7,10 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.markup.BlockScores;
 import org.parasift.classify.internal.parts.markup.MarkupScorer;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * The passes for one web page, whose units are its blocks. The markup model scores them. The topic, error pages and

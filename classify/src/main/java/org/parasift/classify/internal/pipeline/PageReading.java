@@ -3,7 +3,7 @@ package org.parasift.classify.internal.pipeline;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.internal.pipeline.unit.Pass;
+import org.parasift.classify.internal.unit.Pass;
 
 /**
  * How a text model takes part in the analysis of a web page. Owned by one thread.

@@ -1,9 +1,9 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other

@@ -1,10 +1,10 @@
 package org.parasift.classify.internal.pipeline;
 
 import org.parasift.classify.Basis;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /** Gives each unit its probabilities, from its own scores and the article's topic. */
 public final class PredictionPass implements Pass {

@@ -15,10 +15,10 @@ import org.parasift.classify.internal.parts.singletext.SingleTextScorer;
 import org.parasift.classify.internal.parts.template.TemplateScorer;
 import org.parasift.classify.internal.parts.unrelated.Content;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedScorer;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.score.Output;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.UnitPrediction;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {

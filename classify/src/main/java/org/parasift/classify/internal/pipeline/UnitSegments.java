@@ -6,14 +6,14 @@ import java.util.Objects;
 import org.parasift.classify.Decision;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.parts.unrelated.OffTopicScorer;
-import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
-import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.classify.internal.text.units.SourceRange;
 import org.parasift.classify.internal.text.units.SourceRange.Role;
 import org.parasift.classify.internal.text.units.UnitLayout;
+import org.parasift.classify.internal.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.SegmentFinder;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -9,15 +9,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.ModelOptions;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 
 class BuiltInMarkupTest {
     @Test
     void aNewModelUsesTheCurrentMarkupModel() {
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
-        assertThat(MarkupModel.builtInFor(ModelImpl.of(model).metadata().options()))
+        assertThat(MarkupModel.builtInFor(
+                        ModelImpl.of(model).metadata().options().markupRelease()))
                 .isSameAs(MarkupModel.builtIn());
     }
 
@@ -35,7 +36,9 @@ class BuiltInMarkupTest {
 
     @Test
     void aModelOfAnEarlierReleaseKeepsItsMarkupModel() {
-        assertThat(MarkupModel.builtInFor(ModelOptions.NONE.updatedFrom(Map.of("markup", "built-in")))
+        assertThat(MarkupModel.builtInFor(ModelOptions.NONE
+                                .updatedFrom(Map.of("markup", "built-in"))
+                                .markupRelease())
                         .manifest())
                 .isNotEmpty()
                 .isNotEqualTo(MarkupModel.builtIn().manifest());

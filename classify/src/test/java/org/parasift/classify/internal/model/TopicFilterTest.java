@@ -18,6 +18,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.problem.Wording;

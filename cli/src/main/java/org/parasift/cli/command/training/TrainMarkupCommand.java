@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.common.options.OptionValues;
 import org.parasift.cli.output.ModelOutput;

@@ -28,7 +28,7 @@ import org.parasift.classify.internal.model.ModelDescription;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NetworkModel;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.cli.common.options.WholeLinesOption;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.InvalidInputException;

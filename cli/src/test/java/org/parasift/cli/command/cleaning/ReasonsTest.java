@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.common.ExitCode;
 import org.parasift.cli.output.ModelOutput;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Markup;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 
 /** Specifies how to classify web pages, in a form that Spark can send to its executors. Immutable. */
 public final class MarkupChoice implements Serializable {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.parasift.classify.internal.math.tree.Trees;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.train.internal.fit.ColumnTable;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.fit.TreeFitter;

@@ -11,7 +11,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.Set;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
-import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.BlockScores;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.train.internal.fit.ColumnTable;
 import org.parasift.train.internal.settings.Settings;
 
@@ -56,7 +56,7 @@ final class PageModelFitter {
         entries.put(
                 "calibration",
                 String.format(Locale.ROOT, "slope %.3f, intercept %.3f", curve.slope(), curve.intercept()));
-        return MarkupModel.of(wording.all(), first.mean(), second, entries);
+        return MarkupModel.of(wording.all().weights(), first.mean(), second, entries);
     }
 
     /** Records which real pages are doubtful, and returns the training data of the wording score from the others. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.parasift.classify.Model;
 import org.parasift.classify.Template;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.internal.html.Html;
 

@@ -3,7 +3,7 @@ package org.parasift.train.internal.report;
 import java.util.Optional;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Counts the kept articles by how sure the topic filter is of them. Each is in exactly one count. Not thread-safe. */

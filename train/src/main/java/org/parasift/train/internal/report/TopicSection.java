@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.cleaning.CleaningResult;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** The part of the cleaning report for checking the topic filter: a histogram and other thresholds. */

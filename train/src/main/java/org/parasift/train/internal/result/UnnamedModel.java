@@ -19,7 +19,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.format.ModelContainer;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.markup.MarkupModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Sketches;

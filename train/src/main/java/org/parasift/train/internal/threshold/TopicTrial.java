@@ -10,7 +10,7 @@ import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Model;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.ConfusionCounts;

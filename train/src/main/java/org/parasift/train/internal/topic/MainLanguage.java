@@ -9,8 +9,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.ParagraphSplitter;
 

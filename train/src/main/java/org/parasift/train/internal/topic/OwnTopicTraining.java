@@ -16,7 +16,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.model.SelfChecks;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.problem.Phrase;

@@ -1,5 +1,5 @@
 /**
- * Fits the parts of a {@link org.parasift.classify.internal.model.TopicModel}. Not public API.
+ * Fits the parts of a {@link org.parasift.classify.internal.parts.topic.TopicModel}. Not public API.
  *
  * <p>Start with {@link OwnTopicTraining}, which cross-validates a {@link TopicTraining}. {@code HeldOutTopics}
  * counts the errors at each threshold that {@code RecallThreshold} estimates.

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicFilter;
-import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.topic.TopicCorrection;
+import org.parasift.classify.internal.parts.topic.TopicFilter;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 
 /** Gives two models the same topic filter. A filter that drops whole articles would otherwise decide their comparison. */
 public final class TopicSetting {

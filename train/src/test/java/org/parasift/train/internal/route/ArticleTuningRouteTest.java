@@ -26,7 +26,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.WordEffect;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.NewsModel;
-import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.IdfTable;

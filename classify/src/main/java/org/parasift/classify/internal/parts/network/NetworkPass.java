@@ -3,10 +3,10 @@ package org.parasift.classify.internal.parts.network;
 import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.internal.parts.language.Letters;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /** Fills the scores of all units with a network, in any language and layout. */
 public final class NetworkPass implements Pass {

@@ -7,12 +7,12 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.classify.internal.text.units.UnitLayout;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.internal.network.TextEncoder;
 
 /**

@@ -1,10 +1,10 @@
 package org.parasift.classify.internal.parts.rules;
 
 import org.parasift.classify.Basis;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Attributes the spam in an error, bot-check or region-block page to the page as a whole.

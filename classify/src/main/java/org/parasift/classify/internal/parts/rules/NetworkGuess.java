@@ -1,9 +1,9 @@
 package org.parasift.classify.internal.parts.rules;
 
 import java.util.Optional;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
 
 /** Distinguishes the spam scores that a safeguard may override from those that a rule or the user's labels support. */
 public final class NetworkGuess {

@@ -2,15 +2,15 @@ package org.parasift.classify.internal.parts.rules;
 
 import java.util.Locale;
 import org.parasift.classify.internal.parts.safeguard.NoticeWording;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.units.Segment;
 import org.parasift.classify.internal.text.units.UnitLayout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.internal.text.Chars;
 
 /** Keeps a headline in capitals inside a line if it may be the story's own: it precedes the story, or is in the title. */

@@ -10,17 +10,17 @@ import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.markup.PlaceColumns;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.lines.LineEnds;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.internal.text.Buffers;
 
 /**

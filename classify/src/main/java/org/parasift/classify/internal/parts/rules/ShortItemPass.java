@@ -8,14 +8,14 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.parts.safeguard.NoticeWording;
-import org.parasift.classify.internal.pipeline.unit.DecisionCause;
-import org.parasift.classify.internal.pipeline.unit.Pass;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
+import org.parasift.classify.internal.unit.DecisionCause;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * Keeps a headline, flash or post for review if only the network would empty it. Such a text has no story to compare its

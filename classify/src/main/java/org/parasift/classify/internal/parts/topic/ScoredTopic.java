@@ -10,9 +10,9 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
-import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.features.internal.page.AnalyzedPage;
 
 /** The result of a topic model for the open article. Reusable; owned by one thread. */

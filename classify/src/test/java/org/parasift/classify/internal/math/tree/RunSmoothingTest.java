@@ -17,9 +17,9 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TreeParts;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.PredictionPass;
-import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
-import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {

@@ -1,11 +1,10 @@
-package org.parasift.classify.internal.model;
+package org.parasift.classify.internal.parts.topic;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.classify.internal.parts.topic.TopicCorrection;
 
 /**
  * A topic model as part of a news model.

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 /** One step of a prediction. It reads and writes the table of a whole article, and calls no other pass. */
 @FunctionalInterface

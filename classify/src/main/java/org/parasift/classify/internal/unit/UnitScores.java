@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;

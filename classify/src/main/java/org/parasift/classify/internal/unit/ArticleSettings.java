@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 import java.util.Map;
 import org.parasift.classify.internal.text.site.ArticleSite;

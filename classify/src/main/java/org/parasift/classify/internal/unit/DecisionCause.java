@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 /**
  * The threshold or safeguard that made a decision. A pass that changes a decision records one, unless it marks the unit for

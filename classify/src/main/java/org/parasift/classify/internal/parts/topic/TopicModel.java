@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.model;
+package org.parasift.classify.internal.parts.topic;
 
 import java.io.IOException;
 import java.util.List;
@@ -14,12 +14,6 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
-import org.parasift.classify.internal.parts.topic.FoldedSubwords;
-import org.parasift.classify.internal.parts.topic.SubwordModel;
-import org.parasift.classify.internal.parts.topic.TopicClassifier;
-import org.parasift.classify.internal.parts.topic.TopicCorrection;
-import org.parasift.classify.internal.parts.topic.TopicEvidence;
-import org.parasift.classify.internal.parts.topic.TopicScorer;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.Article;
@@ -176,16 +170,17 @@ public final class TopicModel {
     }
 
     /** Returns a copy that identifies languages as the model that contains it does. */
-    TopicModel with(LearnedDetector learned) {
+    public TopicModel with(LearnedDetector learned) {
         return new TopicModel(name, classifier, learned::identify);
     }
 
-    TopicClassifier classifier() {
+    /** Returns the weights and thresholds. */
+    public TopicClassifier classifier() {
         return classifier;
     }
 
     /** Returns a copy that checks only the language of its word model. */
-    TopicModel inOneLanguage() {
+    public TopicModel inOneLanguage() {
         SubwordModel subwords = classifier.subwords();
         if (subwords == null) {
             return this;
@@ -201,7 +196,7 @@ public final class TopicModel {
         return classifier.subwords() != null || !name.equals(DEFAULT_NAME);
     }
 
-    public void writeExtension(ModelWriter to) throws IOException {
+    void writeExtension(ModelWriter to) throws IOException {
         SubwordModel subwords = classifier.subwords();
         to.writeText(name);
         to.writeBoolean(subwords != null);

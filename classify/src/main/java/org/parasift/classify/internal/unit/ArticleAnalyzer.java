@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 import java.util.List;
 import org.parasift.text.Article;

@@ -6,6 +6,6 @@
  * {@code SegmentFinder} turns a finished table into {@code ScoredSegment}s.
  */
 @NullMarked
-package org.parasift.classify.internal.pipeline.unit;
+package org.parasift.classify.internal.unit;
 
 import org.jspecify.annotations.NullMarked;

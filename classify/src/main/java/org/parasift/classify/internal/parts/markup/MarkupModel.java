@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.model;
+package org.parasift.classify.internal.parts.markup;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +21,7 @@ import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.Trees;
-import org.parasift.classify.internal.parts.markup.BlockModel;
-import org.parasift.classify.internal.parts.markup.BlockRows;
-import org.parasift.classify.internal.parts.markup.PageBuilder;
-import org.parasift.classify.internal.parts.markup.ParsedPage;
-import org.parasift.classify.internal.parts.markup.WordingScore;
+import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /**
@@ -54,9 +50,9 @@ public final class MarkupModel {
         return builtIn;
     }
 
-    /** Returns the built-in markup model that a text model with these options was saved with, so that its predictions stay the same. */
-    public static synchronized MarkupModel builtInFor(ModelOptions options) {
-        if (options.markupRelease().isPresent()) {
+    /** Returns the built-in model of a release, or without one that of 0.3.0, so that a stored text model keeps its predictions. */
+    public static synchronized MarkupModel builtInFor(Optional<String> release) {
+        if (release.isPresent()) {
             return builtIn();
         }
         if (legacy == null) {
@@ -75,8 +71,8 @@ public final class MarkupModel {
      * @return the model
      * @throws IllegalArgumentException if the trees have other columns, or any part has more than one output
      */
-    public static MarkupModel of(TextScores wording, Trees first, Trees second, Map<String, String> manifest) {
-        Optional<WordingScore> score = Optional.of(new WordingScore(wording.weights()));
+    public static MarkupModel of(LinearWeights wording, Trees first, Trees second, Map<String, String> manifest) {
+        Optional<WordingScore> score = Optional.of(new WordingScore(wording));
         return validated(new BlockModel(first.ensemble(), second.ensemble(), Set.of(), score), manifest);
     }
 
