@@ -28,7 +28,7 @@ import org.parasift.train.internal.solver.SvmSolver;
  * <ul>
  *   <li>The margins start from the model's own score. Less of it is kept as the rows increase, because a table often follows
  *       other conventions than the model, for example for headlines.
- *   <li>The {@link SpamAnchors} are further spam rows. An SVM ignores a row that is beyond its margin, so an anchor counts
+ *   <li>The {@linkplain SampleParagraphs#SPAM spam anchors} are further spam rows. An SVM ignores a row that is beyond its margin, so an anchor counts
  *       only if the fit would no longer remove it. It weighs less than a row of the table, which can overrule it.
  *   <li>Margins become log-odds by a fixed factor at first, and by a {@link MarginScaling} as the rows increase.
  * </ul>

@@ -82,14 +82,14 @@ record SingleTexts(List<Row> rows, int maxLength) {
         return switch (source) {
             case TABLE -> table;
             case STORY_SAMPLE -> labelled(sampleStory(table), "on-topic");
-            case SPAM_ANCHORS -> labelled(SpamAnchors.SAMPLE, "spam");
+            case SPAM_ANCHORS -> labelled(SampleParagraphs.SPAM, "spam");
         };
     }
 
     private static List<String> sampleStory(List<Example> table) {
         long spam = table.stream().filter(TrainingRow::isSpam).count();
         long story = table.size() - spam;
-        List<String> sample = StorySample.PARAGRAPHS;
+        List<String> sample = SampleParagraphs.STORY;
         int count = Math.clamp(spam / MOST_SPAM - story, 0, sample.size());
         return IntStream.range(0, count)
                 .mapToObj(i -> sample.get(i * sample.size() / count))

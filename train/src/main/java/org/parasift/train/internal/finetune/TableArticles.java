@@ -13,7 +13,7 @@ import org.parasift.train.corpus.Sure;
 
 /**
  * Arranges single texts as articles, so that they can teach the parts of a model that read a context. Each text is labelled
- * once. If the story rows run out, paragraphs of the {@link StorySample} fill in without a label.
+ * once. If the story rows run out, paragraphs of the {@linkplain SampleParagraphs#STORY story sample} fill in without a label.
  */
 final class TableArticles {
 
@@ -21,7 +21,7 @@ final class TableArticles {
     private static final int SPAM_PER_ARTICLE = 2;
 
     /** Leaves out the sample's headlines, and most of what is not English. */
-    private static final List<String> FILLER = StorySample.PARAGRAPHS.stream()
+    private static final List<String> FILLER = SampleParagraphs.STORY.stream()
             .filter(text -> text.length() >= 100 && text.chars().allMatch(c -> c < 0x80))
             .toList();
 

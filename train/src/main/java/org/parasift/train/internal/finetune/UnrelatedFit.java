@@ -28,8 +28,8 @@ import org.parasift.train.internal.fit.SparseRow;
  *
  * <p>Spam that reads like story text is safe to learn here, because the pass also compares a paragraph with its article.
  * The regression has the pass's log-odds as an offset, and little regularization, so that it follows every label. The
- * labelled story and the {@link StorySample} hold the words of ordinary news in place, and the sample of {@link
- * SpamAnchors} those of common spam.
+ * labelled story and the {@linkplain SampleParagraphs#STORY story sample} hold the words of ordinary news in place, and the
+ * {@linkplain SampleParagraphs#SPAM spam anchors} those of common spam.
  *
  * <p>These measures protect other stories:
  *
@@ -167,8 +167,8 @@ final class UnrelatedFit {
                 problem.add(false, storyFloor - threshold, row.paragraph.features());
             }
         }
-        features(StorySample.PARAGRAPHS, vectors).forEach(story -> problem.add(false, storyFloor - threshold, story));
-        features(SpamAnchors.SAMPLE, vectors).forEach(spam -> problem.add(true, SAMPLE_SPAM, spam));
+        features(SampleParagraphs.STORY, vectors).forEach(story -> problem.add(false, storyFloor - threshold, story));
+        features(SampleParagraphs.SPAM, vectors).forEach(spam -> problem.add(true, SAMPLE_SPAM, spam));
         return model.withParts(parts -> parts.plus(problem.solve()));
     }
 

@@ -8,7 +8,7 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /**
  * Penalizes the weight of a word in proportion to its frequency in story text, because changing it would move every story. The
- * frequencies come from the {@link StorySample}. Immutable and thread-safe.
+ * frequencies come from the {@linkplain SampleParagraphs#STORY story sample}. Immutable and thread-safe.
  */
 final class WordPenalty {
     private final Map<Long, Integer> paragraphs = new HashMap<>();
@@ -16,7 +16,7 @@ final class WordPenalty {
     WordPenalty(Extractor extractor) {
         AnalyzedPage page = new AnalyzedPage();
         FeatureBuffer words = new FeatureBuffer();
-        StorySample.PARAGRAPHS.forEach(line -> {
+        SampleParagraphs.STORY.forEach(line -> {
             page.open(line, extractor.tokenizer());
             extractor.bags(page, 0, words);
             for (int i = 0; i < words.size(); i++) {

@@ -30,7 +30,7 @@ class PageTuningTest {
     private static final String NOTICE =
             "The Meridian Institute has studied the security of the region since its foundation in Geneva.";
     private static final String CREDIT = "Copyright 2026 Meridian Media Group Limited. All rights reserved.";
-    private static final List<String> STORY = StorySample.PARAGRAPHS.subList(100, 106);
+    private static final List<String> STORY = SampleParagraphs.STORY.subList(100, 106);
     private static final String COMMENT = "I doubt that any of these governments will last another year.";
 
     private static Model taught;
@@ -39,7 +39,7 @@ class PageTuningTest {
     static void fitAndStore() throws IOException {
         List<Example> rows = new ArrayList<>();
         for (int a = 0; a < 6; a++) {
-            List<String> lines = new ArrayList<>(StorySample.PARAGRAPHS.subList(6 * a, 6 * a + 6));
+            List<String> lines = new ArrayList<>(SampleParagraphs.STORY.subList(6 * a, 6 * a + 6));
             lines.add(3, NOTICE);
             lines.add(CREDIT);
             Article article = Article.of("a" + a, lines);

@@ -100,7 +100,7 @@ class SingleTextFitTest {
     @Test
     void foldsOfOneSolveDoNotKnowTheirHeldOutRows() {
         Random random = new Random(1);
-        Corpus corpus = table(StorySample.PARAGRAPHS.stream()
+        Corpus corpus = table(SampleParagraphs.STORY.stream()
                 .filter(text -> text.chars().allMatch(c -> c < 0x80))
                 .limit(200)
                 .map(text -> Example.ofText(text, text, random.nextBoolean() ? "spam" : "on-topic", ""))
