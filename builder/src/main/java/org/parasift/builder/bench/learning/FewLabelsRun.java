@@ -221,7 +221,7 @@ public final class FewLabelsRun {
                 .labels(LabelOptions.MOST_PROBABLE) // the tables compare accuracy, for which label thresholds are not
                 // chosen
                 .build();
-        Route route = Routes.select(TrainingData.of(draw.train(), CsvColumns.USUAL), options);
+        Route<Outcome> route = Routes.select(TrainingData.of(draw.train(), CsvColumns.USUAL), options);
         return correct(draw, ((Outcome.SingleLabel) route.train(Progress.NONE)).model());
     }
 

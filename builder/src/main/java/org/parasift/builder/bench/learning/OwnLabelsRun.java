@@ -115,7 +115,7 @@ final class OwnLabelsRun {
                 .scratchOption("--encoder")
                 .vectors(VectorTable.ofEncoder(encoder))
                 .build();
-        Route route = Routes.select(TrainingData.of(train, CsvColumns.USUAL), options);
+        Route<Outcome> route = Routes.select(TrainingData.of(train, CsvColumns.USUAL), options);
         Outcome.FromScratch encoded = (Outcome.FromScratch) route.train(Progress.NONE);
         TrainingResult plain = Training.of(train).fromScratch().run();
         plain.save(model);

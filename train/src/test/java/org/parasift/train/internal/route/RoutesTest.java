@@ -15,6 +15,7 @@ import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.train.Runs;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 class RoutesTest {
@@ -44,7 +45,8 @@ class RoutesTest {
                     LabelSpelling.findDropped(
                             "dropLabels", List.of(drop), data.corpus().labels())));
         }
-        Route route = Routes.select(data, (fromScratch ? options.scratchOption("fromScratch") : options).build());
+        Route<Outcome> route =
+                Routes.select(data, (fromScratch ? options.scratchOption("fromScratch") : options).build());
 
         assertThat(route.getClass().getSimpleName()).isEqualTo(expected);
         String given = route instanceof ScratchRoute scratch

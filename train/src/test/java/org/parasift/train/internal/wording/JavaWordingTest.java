@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ class JavaWordingTest {
                 + Phrase.of(setting).text(ReadOptionsWording.JAVA);
         assertThat(advice).doesNotContain("--");
         for (Matcher call = CALL.matcher(advice); call.find(); ) {
-            assertThat(TYPES.get(call.group(1)).getMethods())
+            assertThat(Objects.requireNonNull(TYPES.get(call.group(1))).getMethods())
                     .extracting(Method::getName)
                     .contains(call.group(2));
         }
