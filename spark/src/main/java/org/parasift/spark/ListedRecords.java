@@ -13,7 +13,7 @@ import org.apache.spark.sql.types.StructType;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.write.Rescue;
 
 /**
@@ -63,7 +63,7 @@ final class ListedRecords implements ArticleScan.RecordMapper {
                 .filter(id -> !id.equals(first.id))
                 .toList();
         throw new IOException("--drop-ids: " + NumberFormats.count(first.records, "record") + " have the id "
-                + MalformedDataException.quote(first.id) + " (expected an id that names one record"
+                + Quoting.quote(first.id) + " (expected an id that names one record"
                 + (examples.isEmpty() ? "" : ", such as " + Rescue.quoteFirst(examples)) + ")"
                 + (others.isEmpty()
                         ? ""

@@ -26,6 +26,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
@@ -106,7 +107,7 @@ final class ParquetCorpus {
 
     private StructType columns(ParquetFooter footer) {
         for (String column : footer.nanos().keySet()) {
-            String name = MalformedDataException.quote(column);
+            String name = Quoting.quote(column);
             notices.add("column " + name + ": nanosecond timestamps are truncated to microseconds", footer.file());
         }
         return NanoTimestamps.mark(

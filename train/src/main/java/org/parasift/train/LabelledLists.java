@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
@@ -48,7 +49,7 @@ final class LabelledLists {
         }
         if (corpus.labels().size() < 2 && !ArticleLabels.nameTopics(corpus)) {
             throw new IllegalArgumentException("all texts have the label "
-                    + MalformedDataException.quote(corpus.labels().get(0)) + " (expected two or more labels)");
+                    + Quoting.quote(corpus.labels().get(0)) + " (expected two or more labels)");
         }
         return corpus;
     }

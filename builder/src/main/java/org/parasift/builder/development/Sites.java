@@ -2,7 +2,7 @@ package org.parasift.builder.development;
 
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -21,7 +21,7 @@ final class Sites {
     static SamplingUnits of(Corpus corpus) {
         for (Example row : corpus.examples()) {
             if (row.site().isEmpty()) {
-                String article = MalformedDataException.quote(row.article().id());
+                String article = Quoting.quote(row.article().id());
                 throw new InputException(corpus.file(), row.line(), "no site for article " + article, "a site name");
             }
         }

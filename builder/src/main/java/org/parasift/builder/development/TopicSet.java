@@ -10,7 +10,7 @@ import org.parasift.builder.measures.TopicDraw;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Corpus;
@@ -65,7 +65,7 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     private static Example row(String file, TopicArticle source) {
         Article article = ParagraphSplitter.split(source.id(), source.text());
         if (article.paragraphs().isEmpty()) {
-            throw new InputException(file, 0, "empty article " + MalformedDataException.quote(source.id()), "a text");
+            throw new InputException(file, 0, "empty article " + Quoting.quote(source.id()), "a text");
         }
         String label = source.label() == TopicLabel.OTHER ? NewsData.SPAM : NewsData.ON_TOPIC;
         return new Example(article, 0, label, "", Sure.YES, source.site(), 0, new Example.Metadata(source.title(), ""));

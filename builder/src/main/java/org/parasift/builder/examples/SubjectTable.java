@@ -1,6 +1,6 @@
 package org.parasift.builder.examples;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.IoMessages;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Resources;
 import org.parasift.io.internal.stream.Suggestion;
 import org.parasift.train.corpus.InputException;
@@ -64,7 +64,7 @@ public final class BuiltInSettings {
 
     private static void requireKnown(String file, Property property) {
         if (!DEFAULTS.keys().contains(property.key())) {
-            String problem = "unknown setting " + MalformedDataException.quote(property.key());
+            String problem = "unknown setting " + Quoting.quote(property.key());
             String likely = Suggestion.of(property.key(), DEFAULTS.keys())
                     .map(key -> ", such as " + key)
                     .orElse("");

@@ -22,8 +22,8 @@ import org.parasift.io.internal.output.OutputFiles;
 import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Wording;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
 /**
@@ -227,7 +227,7 @@ public final class Console implements JobContext {
             return Optional.empty();
         }
         String file = InputFiles.shown(document.origin().file());
-        String what = "no feature column " + MalformedDataException.quote(missing.column());
+        String what = "no feature column " + Quoting.quote(missing.column());
         String expected = "it in every record, blank or null if unknown, because the model was trained with it";
         if (document.origin().json().isEmpty()) {
             throw new InvalidInputException(file, 0, what, expected);

@@ -9,7 +9,7 @@ import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.internal.field.Site;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 
 /**
@@ -252,6 +252,6 @@ public record Example(
     /** Returns the article's ID, the paragraph, the label and the start of the text: {@code a1:2 spam 'Read more'}. */
     @Override
     public String toString() {
-        return article.id() + ":" + paragraph + " " + label + " " + MalformedDataException.quote(text());
+        return article.id() + ":" + paragraph + " " + label + " " + Quoting.quote(text());
     }
 }

@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import java.util.List;
 import java.util.Optional;

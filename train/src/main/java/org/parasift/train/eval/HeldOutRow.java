@@ -2,7 +2,7 @@ package org.parasift.train.eval;
 
 import java.util.List;
 import java.util.Set;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Example;
 
 /**
@@ -54,7 +54,6 @@ public record HeldOutRow(
     /** Returns the id, the labels and the start of the text: {@code r7: predicted [sport], actual [world]: 'A draw'}. */
     @Override
     public String toString() {
-        return id + ": predicted " + predicted + ", actual " + labels + ": "
-                + MalformedDataException.quote(example.text());
+        return id + ": predicted " + predicted + ", actual " + labels + ": " + Quoting.quote(example.text());
     }
 }

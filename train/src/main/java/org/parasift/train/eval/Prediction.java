@@ -11,7 +11,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.metrics.FloatList;
 import org.parasift.train.internal.metrics.LabelIndex;
@@ -168,7 +168,6 @@ public record Prediction(
     /** Returns both labels and the start of the text, such as {@code predicted spam, actual on-topic: 'Read more'}. */
     @Override
     public String toString() {
-        return "predicted " + label + ", actual " + example.label() + ": "
-                + MalformedDataException.quote(example.text());
+        return "predicted " + label + ", actual " + example.label() + ": " + Quoting.quote(example.text());
     }
 }

@@ -22,7 +22,7 @@ import org.parasift.io.internal.cleaning.ArticleRules;
 import org.parasift.io.internal.job.IdCheck;
 import org.parasift.io.internal.job.ModelFingerprint;
 import org.parasift.io.internal.markup.MarkupChoice;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.io.internal.write.Rescue;
 import picocli.CommandLine.Mixin;
@@ -135,7 +135,7 @@ abstract class ArticleCommand extends JobCommand {
                     phrases.add(line);
                 } else if (!line.isBlank()) {
                     throw new InvalidInputException(
-                            file.toString(), i + 1, MalformedDataException.quote(line), "a phrase with a word");
+                            file.toString(), i + 1, Quoting.quote(line), "a phrase with a word");
                 }
             }
         }

@@ -34,8 +34,8 @@ import org.parasift.io.internal.job.JobResult;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.output.RecordOutput;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.read.LabelledLines;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.template.TemplateCoverage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -166,8 +166,7 @@ public final class ExplainCommand extends JobCommand {
         for (String label : labels) {
             check(
                     classifier.labels().contains(label),
-                    model.shown() + " has no label " + MalformedDataException.quote(label)
-                            + " ('parasift inspect' lists them)");
+                    model.shown() + " has no label " + Quoting.quote(label) + " ('parasift inspect' lists them)");
         }
         input.readWholeRecords();
         return new LabelExplanations(classifier, labels, shortList())::of;
@@ -242,8 +241,8 @@ public final class ExplainCommand extends JobCommand {
         }
         for (String id : missing) {
             console.complain(String.join(", ", input.names()) + ": no article has the id "
-                    + MalformedDataException.quote(id)
-                    + (example.isEmpty() ? "" : " (the first id is " + MalformedDataException.quote(example) + ")"));
+                    + Quoting.quote(id)
+                    + (example.isEmpty() ? "" : " (the first id is " + Quoting.quote(example) + ")"));
             exitCode = ExitCode.BAD_INPUT;
         }
     }

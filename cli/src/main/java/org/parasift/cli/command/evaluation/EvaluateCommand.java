@@ -33,7 +33,7 @@ import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.cli.output.TopicText;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -224,7 +224,7 @@ public final class EvaluateCommand extends BaseCommand {
         unknown.removeAll(Set.copyOf(classifier.labels()));
         if (!unknown.isEmpty()) {
             console.complain(corpus.texts().name() + ": " + NumberFormats.count(unknown.size(), "label")
-                    + " that the model does not know, such as " + MalformedDataException.quote(unknown.getFirst())
+                    + " that the model does not know, such as " + Quoting.quote(unknown.getFirst())
                     + ", counted as missed");
         }
         EncoderMessages.encode(

@@ -16,7 +16,7 @@ import org.parasift.cli.output.ModelOutput;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.job.UnlabelledArticles;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
@@ -149,8 +149,8 @@ public final class TrainTopicCommand extends BaseCommand {
                 .orElseThrow(() -> noTopicLabel(corpus));
         for (String label : labels) {
             if (!label.equals(found) && isSimilar(label, found)) {
-                console.complain(data + ": label " + MalformedDataException.quote(label) + " resembles "
-                        + MalformedDataException.quote(found) + ", but counts as off-topic");
+                console.complain(data + ": label " + Quoting.quote(label) + " resembles " + Quoting.quote(found)
+                        + ", but counts as off-topic");
             }
         }
         return found;
@@ -166,7 +166,7 @@ public final class TrainTopicCommand extends BaseCommand {
                 + (labels.size() > 20 ? " and more" : "");
         return topic == null
                 ? CorpusChecks.invalid(corpus, listed, "--topic with the one that marks on-topic articles")
-                : CorpusChecks.invalid(corpus, "--topic " + MalformedDataException.quote(topic), "one of " + listed);
+                : CorpusChecks.invalid(corpus, "--topic " + Quoting.quote(topic), "one of " + listed);
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {

@@ -8,7 +8,7 @@ import org.parasift.io.internal.columns.ColumnCandidates;
 import org.parasift.io.internal.columns.ColumnGuess;
 import org.parasift.io.internal.columns.ColumnProfile;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 
 /** Shows the user the columns among which to choose. */
 record CandidateList(ColumnGuess guess) {
@@ -80,6 +80,6 @@ record CandidateList(ColumnGuess guess) {
     private static String shortened(String value, int width) {
         String line = value.replaceAll("\\s+", " ");
         boolean fits = line.codePointCount(0, line.length()) <= width;
-        return MalformedDataException.quote(fits ? line : line.substring(0, line.offsetByCodePoints(0, width)) + "…");
+        return Quoting.quote(fits ? line : line.substring(0, line.offsetByCodePoints(0, width)) + "…");
     }
 }

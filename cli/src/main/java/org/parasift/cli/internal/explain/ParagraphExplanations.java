@@ -36,7 +36,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.DetailedRecords;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.train.internal.report.Context;
@@ -79,7 +79,7 @@ public final class ParagraphExplanations {
             throw new InvalidInputException(
                     InputFiles.shown(document.origin().file()),
                     0,
-                    "paragraph " + paragraph + " of article " + MalformedDataException.quote(document.id()),
+                    "paragraph " + paragraph + " of article " + Quoting.quote(document.id()),
                     all == 1 ? "0, it has one paragraph" : "0 to " + (all - 1));
         }
         StringBuilder text = new StringBuilder();

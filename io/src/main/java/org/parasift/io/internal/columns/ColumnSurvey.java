@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonMembers;
@@ -207,7 +208,7 @@ final class ColumnSurvey {
         int more = columns.size() - NAMED_COLUMNS;
         return columns.stream()
                 .limit(NAMED_COLUMNS)
-                .map(column -> MalformedDataException.quote(column.name()))
+                .map(column -> Quoting.quote(column.name()))
                 .collect(Collectors.joining(" or ", "", more > 0 ? " or " + more + " more" : ""));
     }
 

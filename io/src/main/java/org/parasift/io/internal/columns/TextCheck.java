@@ -1,6 +1,6 @@
 package org.parasift.io.internal.columns;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.problem.Problem;

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.data;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.field;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import java.util.List;
 import java.util.Locale;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.write.Rescue;
 
 /** Warns about the ids of {@code --keep-ids} and {@code --drop-ids} that name no record, or several. Not thread-safe. */
@@ -36,7 +36,7 @@ final class ListedIds {
                     own,
                     own.equals(document.id())
                             ? "more than one"
-                            : "only the first, and not " + MalformedDataException.quote(document.id()));
+                            : "only the first, and not " + Quoting.quote(document.id()));
         } else if (!own.equals(document.id()) && rescue.drops(own)) {
             List<String> qualified = shared.computeIfAbsent(own, _ -> new ArrayList<>());
             if (qualified.size() <= Rescue.MAX_SHOWN) {
@@ -79,7 +79,6 @@ final class ListedIds {
     }
 
     private static String describe(String id, String dropped) {
-        return "--drop-ids: several records have the id " + MalformedDataException.quote(id) + ", so it dropped "
-                + dropped;
+        return "--drop-ids: several records have the id " + Quoting.quote(id) + ", so it dropped " + dropped;
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
@@ -37,7 +38,7 @@ public final class ParsedJson {
     public static ParsedJson ofObject(String source, Predicate<String> needed) {
         if (!source.startsWith("{")) {
             throw new MalformedDataException(
-                    0, "not a JSON object", "{…} or an array of objects, not " + MalformedDataException.quote(source));
+                    0, "not a JSON object", "{…} or an array of objects, not " + Quoting.quote(source));
         }
         try (JsonParser parser = JsonSyntax.parser(source)) {
             ParsedJson object = new ParsedJson(source, parser, needed);

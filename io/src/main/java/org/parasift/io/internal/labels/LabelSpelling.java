@@ -1,7 +1,7 @@
 package org.parasift.io.internal.labels;
 
 import java.util.List;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 
 /** Finds the label that the value of an option names. */
 public final class LabelSpelling {
@@ -24,8 +24,8 @@ public final class LabelSpelling {
         return labels.stream()
                 .filter(label -> withoutZeroFraction(label).equalsIgnoreCase(withoutZeroFraction(name)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(option + " " + MalformedDataException.quote(name)
-                        + " (expected one of " + list(labels) + advice + ")"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        option + " " + Quoting.quote(name) + " (expected one of " + list(labels) + advice + ")"));
     }
 
     /**

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.json.JsonSyntax;
 import org.parasift.io.internal.json.JsonWriter;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.Charsets;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -333,7 +334,7 @@ public final class Restorer {
         try {
             return Charsets.withControls(Charset.forName(name));
         } catch (IllegalArgumentException e) {
-            throw mismatch("the encoding " + MalformedDataException.quote(name));
+            throw mismatch("the encoding " + Quoting.quote(name));
         }
     }
 

@@ -14,9 +14,9 @@ import org.parasift.io.internal.field.JsonFields.Gap;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.TextField;
 import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.ByteWindow;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
 
 /** Tells the wrappers of a file from its records, and opens them. Earlier objects of the file affect the decision. Not thread-safe. */
@@ -108,7 +108,7 @@ final class JsonWrappers {
             return Optional.empty();
         }
         if (!options.fields().isWanted(Field.LABEL) && !contents.values().isEmpty()) {
-            notices.add(OWN_FIELDS, where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
+            notices.add(OWN_FIELDS, where() + " " + Quoting.quote(String.join(", ", contents.values())));
         }
         return Optional.of(contents);
     }
@@ -154,7 +154,7 @@ final class JsonWrappers {
     }
 
     private void reportUnread(String member) {
-        String place = where() + " " + MalformedDataException.quote(member);
+        String place = where() + " " + Quoting.quote(member);
         notices.skip("a text in an unrecognized field", Phrase.see(Setting.TEXT_FIELD), place);
     }
 

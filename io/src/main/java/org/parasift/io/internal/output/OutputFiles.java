@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.CompressedOutput;
 import org.parasift.io.internal.stream.Decompression;
-import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * The output files of a resumable run. A {@link Checkpoint} records the number of finished records and the file lengths at that
@@ -215,7 +215,7 @@ public final class OutputFiles implements AutoCloseable {
     }
 
     private static String quoteFirstLine(byte[] text) {
-        return MalformedDataException.quote(
+        return Quoting.quote(
                 new String(text, StandardCharsets.UTF_8).lines().findFirst().orElse(""));
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.parasift.io.internal.problem.Quoting;
 
 /**
  * Resolves charset names as browsers do, following the <a
@@ -36,7 +37,7 @@ public final class Charsets {
 
     /** Returns an error message if browsers know a charset that this runtime lacks, and otherwise empty. */
     public static Optional<String> whyUnavailable(String label) {
-        String charset = "the charset " + MalformedDataException.quote(label.strip());
+        String charset = "the charset " + Quoting.quote(label.strip());
         return name(label)
                 .filter(name -> !Charset.isSupported(name))
                 .map(name -> NOT_IN_JDK.contains(name)

@@ -1,7 +1,6 @@
 package org.parasift.io.internal.stream;
 
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.problem.Quoting;
 
 /**
  * Reports unreadable data. A parser throws it with a line, and its caller adds the file name. With that place, it is the
@@ -45,10 +44,5 @@ public final class MalformedDataException extends RuntimeException {
         MalformedDataException located = new MalformedDataException(line, problem.at(file, line));
         located.setStackTrace(getStackTrace());
         return located;
-    }
-
-    /** Quotes a value for a message, truncating it and making control characters visible. */
-    public static String quote(String value) {
-        return Quoting.quote(value);
     }
 }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 
 /** The sites that a template file names, and the warnings for articles that have other sites or none. Immutable. */
 public final class TemplateSites {
@@ -31,9 +31,9 @@ public final class TemplateSites {
     public List<String> warnings(SiteMatches counted) {
         List<String> warnings = new ArrayList<>();
         if (counted.matching() == 0 && !counted.otherSite().isEmpty()) {
-            warnings.add("none of its sites is in the input (it has " + MalformedDataException.quote(sites.first())
+            warnings.add("none of its sites is in the input (it has " + Quoting.quote(sites.first())
                     + (sites.size() > 1 ? " and " + NumberFormats.grouped(sites.size() - 1) + " more" : "")
-                    + "; one site of the input is " + MalformedDataException.quote(counted.otherSite()) + ")");
+                    + "; one site of the input is " + Quoting.quote(counted.otherSite()) + ")");
         }
         if (counted.withoutSite() > 0) {
             warnings.add("the templates of named sites were not applied to "

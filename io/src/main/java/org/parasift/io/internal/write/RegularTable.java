@@ -24,6 +24,7 @@ import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.DataRecord;
 import org.parasift.io.internal.record.JsonObject;
@@ -303,8 +304,7 @@ final class RegularTable {
             cells.add(value == null ? "" : value);
         }
         if (!values.isEmpty()) {
-            String column = "column "
-                    + MalformedDataException.quote(values.keySet().iterator().next());
+            String column = "column " + Quoting.quote(values.keySet().iterator().next());
             Phrase remedy = Phrase.of("read from a file instead of a pipe, or use ")
                     .plus(Phrase.of(Setting.OUTPUT_FORMAT, "jsonl"));
             Problem problem =

@@ -15,8 +15,8 @@ import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.JsonObject;
-import org.parasift.io.internal.stream.MalformedDataException;
 
 /** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
 @SuppressWarnings("serial") // the collections are serializable
@@ -94,8 +94,7 @@ public final class Rescue implements Serializable {
 
     /** Lists the first few ids for a message. */
     public static String quoteFirst(Collection<String> ids) {
-        List<String> shown =
-                ids.stream().limit(MAX_SHOWN).map(MalformedDataException::quote).toList();
+        List<String> shown = ids.stream().limit(MAX_SHOWN).map(Quoting::quote).toList();
         return String.join(", ", shown) + (ids.size() > MAX_SHOWN ? ", …" : "");
     }
 

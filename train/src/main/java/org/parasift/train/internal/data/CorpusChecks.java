@@ -1,6 +1,6 @@
 package org.parasift.train.internal.data;
 
-import static org.parasift.io.internal.stream.MalformedDataException.quote;
+import static org.parasift.io.internal.problem.Quoting.quote;
 
 import java.util.Collection;
 import java.util.HashSet;

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.Decompression;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
@@ -228,14 +228,14 @@ public final class VectorFile {
         // GloVe has a few words that contain spaces.
         int first = fields.size() - dimensions;
         if (first < 1 || (first > 1 && Float.isFinite(number(fields.get(first - 1))))) {
-            String found = fields.size() - 1 + " numbers after " + MalformedDataException.quote(fields.get(0));
+            String found = fields.size() - 1 + " numbers after " + Quoting.quote(fields.get(0));
             throw new InputException(name, line, found, Integer.toString(dimensions));
         }
         float[] vector = new float[dimensions];
         for (int d = 0; d < dimensions; d++) {
             vector[d] = number(fields.get(first + d));
             if (!Float.isFinite(vector[d])) {
-                String found = "value " + MalformedDataException.quote(fields.get(first + d));
+                String found = "value " + Quoting.quote(fields.get(first + d));
                 throw new InputException(name, line, found, "a finite number, in " + FORMAT);
             }
         }

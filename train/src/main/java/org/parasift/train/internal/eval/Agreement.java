@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -88,8 +88,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                             other.file(),
                             pair.line(),
                             "paragraph " + pair.paragraph() + " of article " + id + " differs",
-                            "the text of " + first.file() + ":" + row.line() + ", "
-                                    + MalformedDataException.quote(row.text()));
+                            "the text of " + first.file() + ":" + row.line() + ", " + Quoting.quote(row.text()));
                 }
                 if (others.containsKey(id)
                         && !row.label().isEmpty()

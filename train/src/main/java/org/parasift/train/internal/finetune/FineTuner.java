@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -160,8 +160,8 @@ public final class FineTuner {
         List<String> own = steps.labels.names().named(steps.base.labels());
         for (Example row : rows) {
             if (row.isCounted() && !own.contains(row.label())) {
-                throw new IllegalArgumentException("label " + MalformedDataException.quote(row.label()) + " in article "
-                        + MalformedDataException.quote(row.article().id()) + " (expected " + String.join(" or ", own)
+                throw new IllegalArgumentException("label " + Quoting.quote(row.label()) + " in article "
+                        + Quoting.quote(row.article().id()) + " (expected " + String.join(" or ", own)
                         + "; for other names, use Training with dropLabels)");
             }
         }

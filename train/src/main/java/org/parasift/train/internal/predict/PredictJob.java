@@ -14,9 +14,9 @@ import org.parasift.io.internal.job.JobInput;
 import org.parasift.io.internal.job.JobResult;
 import org.parasift.io.internal.job.RecordSink;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.RowInContext;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.write.OutputTarget;
 import org.parasift.io.internal.write.PredictedRows;
 
@@ -151,7 +151,7 @@ public final class PredictJob {
                     .header()
                     .flatMap(rows::staleColumn)
                     .ifPresent(column -> input.context()
-                            .complain("columns such as " + MalformedDataException.quote(column)
+                            .complain("columns such as " + Quoting.quote(column)
                                     + " are from an earlier run and unchanged"));
             job.out().write(rows.end(documents.header(), documents.blank()));
             rows.correct(documents.notices());

@@ -13,7 +13,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.problem.Problem;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Split;
@@ -133,7 +133,7 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
         scores.perLabel().forEach((label, of) -> {
             if (of.support() > 0 && of.recall() < 0.5) {
                 long found = Math.round(of.recall() * of.support());
-                missed.add(MalformedDataException.quote(label) + " (finds " + found + " of " + of.support() + ")");
+                missed.add(Quoting.quote(label) + " (finds " + found + " of " + of.support() + ")");
             }
         });
         if (missed.isEmpty()) {

@@ -16,8 +16,8 @@ import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Setting;
-import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -203,12 +203,12 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 .toList();
         if (!rare.isEmpty()) {
             warnings.add(Problem.of(rare.size() + " of " + support.length + " labels, such as "
-                    + MalformedDataException.quote(rare.getFirst()) + ", have fewer than " + FEW_TEXTS + " texts."));
+                    + Quoting.quote(rare.getFirst()) + ", have fewer than " + FEW_TEXTS + " texts."));
         }
         corpus.labels().stream()
                 .filter(label -> label.contains(MultiLabelCorpus.SEPARATOR))
                 .findFirst()
-                .ifPresent(label -> warnings.add(Problem.of("the label " + MalformedDataException.quote(label)
+                .ifPresent(label -> warnings.add(Problem.of("the label " + Quoting.quote(label)
                                 + " contains ';', which parasift predict writes between labels.")
                         .withRemedy(Phrase.of("Use JSON output, or ")
                                 .plus(Setting.LABEL_SEPARATOR)

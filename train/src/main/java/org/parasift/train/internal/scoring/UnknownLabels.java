@@ -6,7 +6,7 @@ import java.util.Set;
 import org.parasift.classify.Model;
 import org.parasift.io.internal.job.JobContext;
 import org.parasift.io.internal.problem.Phrase;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -36,7 +36,7 @@ public final class UnknownLabels {
         for (Example row : corpus.examples()) {
             boolean unknown = row.isCounted() && !known.contains(row.label());
             if (unknown) {
-                String place = RowPlace.of(corpus, row) + " " + MalformedDataException.quote(row.label());
+                String place = RowPlace.of(corpus, row) + " " + Quoting.quote(row.label());
                 notices.skip(
                         "a label that the model does not know", Phrase.of("the scores leave out these errors"), place);
                 context.counts().add(-1); // the row was counted as read

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.InputException;
 
 /** An entry of a properties file, with the 1-based line on which it starts. */
@@ -51,8 +51,7 @@ public record Property(int line, String key, String value) {
         try {
             properties.load(new StringReader(entry));
         } catch (IllegalArgumentException e) {
-            throw new InputException(
-                    file, line, MalformedDataException.quote(entry), "four hexadecimal digits after \\u", e);
+            throw new InputException(file, line, Quoting.quote(entry), "four hexadecimal digits after \\u", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

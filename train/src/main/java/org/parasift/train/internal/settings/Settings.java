@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.stream.Resources;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.fit.TreeSpec;
@@ -53,7 +53,7 @@ public final class Settings {
 
     private static String normalize(String file, Property property) {
         ValueType type = ValueType.of(property.key());
-        String entry = property.key() + " = " + MalformedDataException.quote(property.value());
+        String entry = property.key() + " = " + Quoting.quote(property.value());
         return type.normalizer()
                 .apply(property.value())
                 .orElseThrow(() -> new InputException(file, property.line(), entry, type.expected()));

@@ -1,6 +1,6 @@
 package org.parasift.train.internal.summary;
 
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 
@@ -22,6 +22,6 @@ public final class RowPlace {
 
     /** Returns the start of the text, on one line and in quotation marks. */
     public static String text(Example row) {
-        return MalformedDataException.quote(row.text().replaceAll("\\s+", " "));
+        return Quoting.quote(row.text().replaceAll("\\s+", " "));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.text.Article;
 
 /**
@@ -120,7 +120,7 @@ public final class Sketches {
             int space = line.lastIndexOf(' ');
             byte[] bytes = space < 0 ? new byte[1] : Base64.getDecoder().decode(line.substring(space + 1));
             if (bytes.length % 4 != 0 || bytes.length > 4 * SIZE) {
-                throw new IllegalArgumentException("sketch " + MalformedDataException.quote(line));
+                throw new IllegalArgumentException("sketch " + Quoting.quote(line));
             }
             int[] hashes = new int[bytes.length / 4];
             ByteBuffer.wrap(bytes).asIntBuffer().get(hashes);

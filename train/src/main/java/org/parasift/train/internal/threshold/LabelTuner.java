@@ -3,7 +3,7 @@ package org.parasift.train.internal.threshold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.eval.ConfusionCounts;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.SamplingUnits;
@@ -56,7 +56,7 @@ public final class LabelTuner {
             throw CorpusChecks.invalid(
                     trial.test().corpus(),
                     (current.positives() == 0 ? "no row has" : "every row has") + " the label "
-                            + MalformedDataException.quote(trial.label()),
+                            + Quoting.quote(trial.label()),
                     "rows with and without it that the model was not trained on");
         }
         this.trial = trial;

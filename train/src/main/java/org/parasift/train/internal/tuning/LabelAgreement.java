@@ -10,7 +10,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.problem.Quoting;
 import org.parasift.train.corpus.Example;
 
 /** Compares what a model removes with the labels that it was trained on, and explains the labels that it does not follow. */
@@ -140,7 +140,7 @@ public final class LabelAgreement {
         Example example = misses.get(0).row;
         return (misses.size() == 1 ? "1 label " : misses.size() + " labels ") + cause.description
                 + (misses.size() == 1 ? ": article " : ", such as article ")
-                + MalformedDataException.quote(example.article().id()) + ", paragraph " + example.paragraph() + ", "
-                + MalformedDataException.quote(example.text());
+                + Quoting.quote(example.article().id()) + ", paragraph " + example.paragraph() + ", "
+                + Quoting.quote(example.text());
     }
 }
