@@ -49,7 +49,7 @@ final class LabelledLists {
         }
         if (corpus.labels().size() < 2 && !ArticleLabels.nameTopics(corpus)) {
             throw new IllegalArgumentException("all texts have the label "
-                    + Quoting.quote(corpus.labels().get(0)) + " (expected two or more labels)");
+                    + Quoting.quote(corpus.labels().getFirst()) + " (expected two or more labels)");
         }
         return corpus;
     }

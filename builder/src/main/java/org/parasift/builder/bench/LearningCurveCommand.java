@@ -83,7 +83,7 @@ final class LearningCurveCommand extends ScoreCommand {
     private static List<Example> pageSample(Corpus pages) {
         Map<String, Integer> perSource = new HashMap<>();
         return Example.byArticle(pages.counted()).values().stream()
-                .filter(page -> perSource.merge(page.get(0).site(), 1, Integer::sum) <= PAGES_PER_SOURCE)
+                .filter(page -> perSource.merge(page.getFirst().site(), 1, Integer::sum) <= PAGES_PER_SOURCE)
                 .flatMap(List::stream)
                 .toList();
     }

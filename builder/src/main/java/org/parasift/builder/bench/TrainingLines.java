@@ -85,7 +85,7 @@ public record TrainingLines(List<Line> lines) {
         Settings settings = BuiltInSettings.defaults();
         List<Line> lines = new ArrayList<>();
         for (List<Example> rows : withoutNearDuplicates(real, testArticles)) {
-            String id = rows.get(0).article().id();
+            String id = rows.getFirst().article().id();
             LabelledText text = LabelledText.of(rows, LanguageDetector.ENGLISH, row -> 1);
             boolean heldOut = !text.site().isEmpty() && NetworkTraining.foldOf(text.site(), settings) == 0;
             boolean drawn = !data.chosen().contains(id) && !pageIds.contains(id);
@@ -102,12 +102,13 @@ public record TrainingLines(List<Line> lines) {
     private static List<List<Example>> withoutNearDuplicates(List<Example> rows, List<Article> testArticles) {
         Map<String, List<Example>> byArticle = Example.byArticle(rows);
         List<Article> articles = new ArrayList<>(testArticles);
-        byArticle.values().forEach(own -> articles.add(own.get(0).article()));
+        byArticle.values().forEach(own -> articles.add(own.getFirst().article()));
         Map<String, Integer> cluster = Clusters.byId(articles, Clusters.of(articles, false));
         Set<Integer> tested =
                 testArticles.stream().map(article -> cluster.get(article.id())).collect(Collectors.toSet());
         return byArticle.values().stream()
-                .filter(own -> !tested.contains(cluster.get(own.get(0).article().id())))
+                .filter(own ->
+                        !tested.contains(cluster.get(own.getFirst().article().id())))
                 .toList();
     }
 

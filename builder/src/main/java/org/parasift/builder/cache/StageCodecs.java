@@ -17,7 +17,7 @@ public final class StageCodecs {
 
         @Override
         public Model decode(List<byte[]> files) throws IOException {
-            return MODELS.decode(files).get(0);
+            return MODELS.decode(files).getFirst();
         }
     };
 
@@ -29,7 +29,7 @@ public final class StageCodecs {
 
         @Override
         public StageParts decode(List<byte[]> files) {
-            return StageParts.parse(files.get(0));
+            return StageParts.parse(files.getFirst());
         }
     };
 
@@ -37,7 +37,7 @@ public final class StageCodecs {
 
     /** Identifies a model in a cache key. */
     public static String hash(Model model) throws IOException {
-        return Hashes.sha256(MODEL.encode(model).get(0));
+        return Hashes.sha256(MODEL.encode(model).getFirst());
     }
 
     /** Identifies parts in a cache key. */

@@ -25,15 +25,17 @@ public record LanguageText(String language, boolean isPage, List<Example> rows) 
 
     /** Returns whether the text was saved by a scraper or an extractor, rather than rendered from a page. */
     public boolean isScraped() {
-        return !rows.get(0).article().id().startsWith(NewsExamples.WEB_PAGE);
+        return !rows.getFirst().article().id().startsWith(NewsExamples.WEB_PAGE);
     }
 
     public String site() {
-        return rows.get(0).site();
+        return rows.getFirst().site();
     }
 
     public LanguageText with(List<SyntheticParagraph> parts) {
         return new LanguageText(
-                language, false, SyntheticParagraph.rows(rows.get(0).article().id(), parts, site()));
+                language,
+                false,
+                SyntheticParagraph.rows(rows.getFirst().article().id(), parts, site()));
     }
 }

@@ -122,7 +122,8 @@ public final class OtherLanguageData {
                 bodies.put(page.path("id").asText(), page.path("body").asText());
                 for (List<Example> rows : Example.byArticle(WebPages.rows(page, site(page), settings))
                         .values()) {
-                    add(new LanguageText(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
+                    add(new LanguageText(
+                            language, !rows.getFirst().article().id().endsWith(WebPages.EXTRACT), rows));
                 }
             }
         }
@@ -160,7 +161,7 @@ public final class OtherLanguageData {
 
     private void addArticles(List<Example> rows) {
         for (List<Example> article : Example.byArticle(rows).values()) {
-            add(new LanguageText(origin(article.get(0).article().id()).language(), false, article));
+            add(new LanguageText(origin(article.getFirst().article().id()).language(), false, article));
         }
     }
 

@@ -119,7 +119,7 @@ public record DevelopmentComparison(
                     .toList();
             missing.forEach(file -> skipped.add(new Skipped(file, MISSING)));
             if (missing.isEmpty()) {
-                String file = set.files().get(0);
+                String file = set.files().getFirst();
                 progress.accept("scoring   " + file);
                 results.addAll(set.compare(folder, models, seed, notices));
                 if (results.stream().noneMatch(result -> result.file().equals(file))) {
@@ -128,8 +128,10 @@ public record DevelopmentComparison(
             }
         }
         if (results.isEmpty()) {
-            String files =
-                    plan.sets.stream().map(set -> set.files().get(0)).distinct().collect(Collectors.joining(", "));
+            String files = plan.sets.stream()
+                    .map(set -> set.files().getFirst())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
             throw new InputException(folder.toString(), 0, "no usable development set", "one of " + files);
         }
         List<SpeedComparison> speed = time(plan.workloads, folder, models, skipped::add, progress);
@@ -173,7 +175,7 @@ public record DevelopmentComparison(
             }
             speed.add(SpeedComparison.throughput(workload, sample, models));
             if (loading.isEmpty()) {
-                loading.add(SpeedComparison.loading(workload, sample.get(0), models));
+                loading.add(SpeedComparison.loading(workload, sample.getFirst(), models));
             }
         }
         speed.addAll(loading);

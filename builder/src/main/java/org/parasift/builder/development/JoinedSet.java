@@ -33,7 +33,7 @@ record JoinedSet(ParagraphSet source) implements DevelopmentSet {
                 .map(article -> {
                     Scrape joined = Scraper.ONE_SPACE.scrape(LabelledLines.of(article), new SplittableRandom(0));
                     return new Observation<>(
-                            rows.sites().of(article.get(0)),
+                            rows.sites().of(article.getFirst()),
                             CharacterCounts.of(joined, a),
                             CharacterCounts.of(joined, b));
                 })

@@ -42,7 +42,7 @@ record MovedNoticeSet(ParagraphSet source) implements DevelopmentSet {
         for (List<Example> article : source.articles()) {
             for (List<Example> copy : copies(article)) {
                 rows.addAll(copy);
-                siteOf.put(copy.get(0).article().id(), source.sites().of(article.get(0)));
+                siteOf.put(copy.getFirst().article().id(), source.sites().of(article.getFirst()));
             }
         }
         return source.derive(rows, siteOf);

@@ -65,10 +65,10 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
     private static List<Story> stories(UnseenRows rows, Map<String, Header> headers) {
         List<Story> stories = new ArrayList<>();
         for (List<Example> article : rows.articles()) {
-            String id = article.get(0).article().id();
+            String id = article.getFirst().article().id();
             List<String> lines = UnseenRows.storyLines(article);
             stories.add(new Story(
-                    id, rows.sites().of(article.get(0)), headers.getOrDefault(id, new Header("", "")), lines));
+                    id, rows.sites().of(article.getFirst()), headers.getOrDefault(id, new Header("", "")), lines));
         }
         return stories;
     }

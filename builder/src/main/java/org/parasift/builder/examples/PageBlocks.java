@@ -196,7 +196,7 @@ public final class PageBlocks implements NodeFilter {
         }
         String tag = text.isEmpty() ? "" : element.normalName();
         String heading = tag.matches("h[1-6]") ? "#".repeat(tag.charAt(1) - '0') + " " : "";
-        return List.of((tag.equals("li") ? "* " : heading) + lines.get(0));
+        return List.of((tag.equals("li") ? "* " : heading) + lines.getFirst());
     }
 
     private static String tidy(CharSequence text) {

@@ -40,7 +40,7 @@ public final class Phrases {
         Map<String, List<String>> lists = new HashMap<>();
         Resources.text(Phrases.class, "layouts.txt").lines().forEach(line -> {
             List<String> parts = List.of(line.split(" \\| ", -1));
-            lists.computeIfAbsent(parts.get(0), name -> new ArrayList<>()).addAll(parts.subList(1, parts.size()));
+            lists.computeIfAbsent(parts.getFirst(), name -> new ArrayList<>()).addAll(parts.subList(1, parts.size()));
         });
         return lists;
     }

@@ -78,7 +78,7 @@ final class Captions {
             List<SyntheticParagraph> figure = figure(unused.remove(draws.between(0, unused.size() - 1)), separator);
             if (isDoubled) {
                 // A rule removes the copy, so its words need not count as boilerplate.
-                figure.add(new SyntheticParagraph(figure.get(0).text(), true, Kinds.REPEAT, false));
+                figure.add(new SyntheticParagraph(figure.getFirst().text(), true, Kinds.REPEAT, false));
             }
             if (hasCounters) {
                 figure.add(0, SyntheticParagraph.spam(number + " of " + size));

@@ -73,7 +73,7 @@ final class Genres {
             draft.addStory(
                     draws.oneIn(3)
                             ? event.title() + "."
-                            : Draft.firstSentence(event.lines().get(0)));
+                            : Draft.firstSentence(event.lines().getFirst()));
         }
         if (draws.oneIn(3)) {
             draft.notice().ifPresent(draft.lines::add);
@@ -92,7 +92,7 @@ final class Genres {
             draft.lines.clear();
             draft.addStory(frame.replace("%s", draws.oneIn(6) ? title.toUpperCase(Locale.ROOT) : title));
             if (draws.oneIn(3)) {
-                draft.addStory(Draft.firstSentence(story.lines().get(0)));
+                draft.addStory(Draft.firstSentence(story.lines().getFirst()));
                 draft.scraper = draws.oneIn(2) ? Scraper.ONE_SPACE : Scraper.TRUE_LINES;
             }
         } else if (!draws.oneIn(3)) {
@@ -153,7 +153,7 @@ final class Genres {
             }
             String item = hasHeadlines
                     ? story.title()
-                    : Draft.firstSentence(story.lines().get(0));
+                    : Draft.firstSentence(story.lines().getFirst());
             draft.addStory(bullet + item + (hasSources ? draws.phrase("item-sources") : ""));
         }
     }

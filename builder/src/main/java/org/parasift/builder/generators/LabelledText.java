@@ -29,7 +29,7 @@ public record LabelledText(String site, String language, List<SyntheticParagraph
 
     /** Converts the rows of one article. A line without a row, and the story of an off-topic article, is only context. */
     public static LabelledText of(List<Example> rows, String language, ToDoubleFunction<Example> weight) {
-        Example first = rows.get(0);
+        Example first = rows.getFirst();
         List<SyntheticParagraph> lines = new ArrayList<>();
         first.article()
                 .paragraphs()

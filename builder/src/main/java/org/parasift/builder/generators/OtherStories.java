@@ -83,7 +83,7 @@ final class OtherStories {
             teasers.add(SyntheticParagraph.spam(frame.replace("%s", story.title()), Kinds.TEASER));
             if (hasSummaries) {
                 // With a full stop, a summary could be an item of a round-up.
-                String summary = Draft.firstSentence(story.lines().get(0)).replaceFirst("\\p{P}+$", "");
+                String summary = Draft.firstSentence(story.lines().getFirst()).replaceFirst("\\p{P}+$", "");
                 teasers.add(SyntheticParagraph.spam(summary, Kinds.BLURB));
             }
         }

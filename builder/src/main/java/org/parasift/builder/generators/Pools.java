@@ -92,7 +92,7 @@ final class Pools {
 
     /** Returns the headline of a host, or an empty string if it is unknown. */
     String title(LabelledText host) {
-        String first = host.lines().get(0).text();
+        String first = host.lines().getFirst().text();
         return occurrences.getOrDefault(first, 0) < RECURRING ? titleByFirstLine.getOrDefault(first, "") : "";
     }
 

@@ -46,7 +46,7 @@ final class RelatedStories {
                 .sorted(Map.Entry.<Integer, Double>comparingByValue().reversed())
                 .map(entry -> stories.get(entry.getKey()))
                 .filter(story ->
-                        seen.add(story.title()) && seen.add(story.lines().get(0)))
+                        seen.add(story.title()) && seen.add(story.lines().getFirst()))
                 .limit(count)
                 .toList();
     }

@@ -56,7 +56,7 @@ final class RunningReports {
                 draft.lines.add(at, SyntheticParagraph.spam("___"));
             }
         }
-        if (Prose.ends(draft.lines.get(0).text()) && draws.oneIn(2)) {
+        if (Prose.ends(draft.lines.getFirst().text()) && draws.oneIn(2)) {
             draft.lines.add(0, SyntheticParagraph.own(Phrases.fill(time, draws.random())));
         }
         draft.sometimesSurround();

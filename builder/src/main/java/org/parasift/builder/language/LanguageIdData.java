@@ -154,7 +154,7 @@ public final class LanguageIdData {
                 .collect(Collectors.groupingBy(row -> row.article().id(), TreeMap::new, Collectors.toList()));
         List<String> boilerplate = new ArrayList<>();
         for (List<Example> page : pages.values()) {
-            String text = page.get(0).article().text();
+            String text = page.getFirst().article().text();
             if (ENGLISH_WORD.matcher(text).results().count() * 100 > text.length()) {
                 boilerplate.addAll(samplesOf(page.stream()
                         .filter(row -> row.label().equals("spam"))

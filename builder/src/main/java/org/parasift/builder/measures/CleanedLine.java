@@ -34,7 +34,7 @@ public record CleanedLine(Example row, Verdict verdict, boolean removed, int kep
     private static List<CleanedLine> clean(List<Example> rows, Function<Example, CleanedArticle> cleanArticle) {
         return List.copyOf(Example.byArticle(rows).values()).parallelStream()
                 .flatMap(article -> {
-                    CleanedArticle cleaned = cleanArticle.apply(article.get(0));
+                    CleanedArticle cleaned = cleanArticle.apply(article.getFirst());
                     return article.stream().filter(Example::isCounted).map(row -> line(row, cleaned));
                 })
                 .toList();

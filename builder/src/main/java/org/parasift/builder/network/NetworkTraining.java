@@ -61,7 +61,7 @@ public final class NetworkTraining {
         Map<String, String> manifest = new TreeMap<>(thresholds.scores(heldOut));
         manifest.put("recipe", FINE_TUNING.toString());
         manifest.put("trainer", "network");
-        return model(networks.get(0), thresholds, parts).withManifest(manifest);
+        return model(networks.getFirst(), thresholds, parts).withManifest(manifest);
     }
 
     /** Trains one model without each {@linkplain #foldOf fold}. They share the calibration and the thresholds. */
@@ -74,7 +74,7 @@ public final class NetworkTraining {
                 .mapToObj(fold -> NetworkFitter.fit(inFold(samples, fold, false, settings), vectors, settings))
                 .toList();
         NetworkThresholds thresholds = NetworkThresholds.select(
-                NetworkThresholds.score(networks.get(0), inFold(samples, 0, true, settings)), settings);
+                NetworkThresholds.score(networks.getFirst(), inFold(samples, 0, true, settings)), settings);
         return networks.stream()
                 .map(network -> model(network, thresholds, parts))
                 .toList();

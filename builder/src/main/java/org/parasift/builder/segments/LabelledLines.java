@@ -30,7 +30,8 @@ public record LabelledLines(String id, String site, List<String> texts, List<Lab
 
     /** Converts the rows of one article. */
     public static LabelledLines of(List<Example> rows) {
-        LabelledLines lines = unlabelled(rows.get(0).article(), rows.get(0).site());
+        LabelledLines lines =
+                unlabelled(rows.getFirst().article(), rows.getFirst().site());
         List<Label> labels = new ArrayList<>(lines.labels);
         for (Example row : rows) {
             if (row.sure() == Sure.YES) {

@@ -117,7 +117,7 @@ public final class SegmenterTraining {
         Map<String, List<ScrapedPage>> byPage = data.scraped().stream()
                 .collect(Collectors.groupingBy(ScrapedPage::id, TreeMap::new, Collectors.toList()));
         return byPage.values().stream()
-                .map(texts -> any(texts, random(texts.get(0).id(), "scraper")))
+                .map(texts -> any(texts, random(texts.getFirst().id(), "scraper")))
                 .toList();
     }
 

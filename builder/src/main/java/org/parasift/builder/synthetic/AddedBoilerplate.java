@@ -70,7 +70,7 @@ final class AddedBoilerplate extends DraftEditor {
     /** Surrounds the story with the fields of a press database export. */
     void addDatabaseFields(String title) {
         int at = 0;
-        if (!title.isEmpty() && !title.equals(parts.get(0).text())) {
+        if (!title.isEmpty() && !title.equals(parts.getFirst().text())) {
             if (random.nextBoolean()) {
                 parts.addAll(0, List.of(spam(draft.draw("outlets")), spam(draft.draw("day"))));
                 at = 2;

@@ -98,7 +98,7 @@ final class DraftArticle {
                     .filter(DraftArticle::isProse)
                     .limit(3)
                     .toList();
-            String sentence = Prose.sentences(pick(opening).text()).get(0);
+            String sentence = Prose.sentences(pick(opening).text()).getFirst();
             if (Prose.isProse(sentence, 6) && Prose.words(sentence) <= maxWords) {
                 return sentence;
             }

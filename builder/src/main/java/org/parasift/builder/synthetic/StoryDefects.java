@@ -36,7 +36,7 @@ final class StoryDefects extends DraftEditor {
         int p = random.nextInt(3) > 0 ? parts.size() - 1 : random.nextInt(parts.size());
         if (draft.isOwnProse(p)) {
             String whole = parts.get(p).text();
-            String first = Prose.sentences(whole).get(0);
+            String first = Prose.sentences(whole).getFirst();
             String text = random.nextBoolean() && Prose.isProse(first, 8) ? first : whole;
             text = random.nextInt(3) == 0 ? draft.shortSentence(9, text) : text;
             String gap = random.nextInt(8) == 0 ? "" : " ";
@@ -137,11 +137,12 @@ final class StoryDefects extends DraftEditor {
     }
 
     void addTimestamps() {
-        String mark =
-                random.nextBoolean() ? Phrases.list("update-marks").get(0) : draft.pick(Phrases.list("update-marks"));
+        String mark = random.nextBoolean()
+                ? Phrases.list("update-marks").getFirst()
+                : draft.pick(Phrases.list("update-marks"));
         for (int p = random.nextBoolean() ? 1 : parts.size() - 1; p < parts.size(); p++) {
             if (draft.isOwnProse(p)) {
-                String first = Prose.sentences(parts.get(p).text()).get(0);
+                String first = Prose.sentences(parts.get(p).text()).getFirst();
                 String text = Prose.isProse(first, 6) ? first : parts.get(p).text();
                 text = random.nextBoolean() ? draft.shortSentence(14, text) : text;
                 SyntheticParagraph update = own(Phrases.fill(mark, random) + " " + text);

@@ -64,7 +64,7 @@ public final class SyntheticDamage extends DraftEditor {
 
     /** Returns whether the rows of a generated article are an error page. */
     public static boolean isErrorPage(List<Example> article) {
-        return article.get(0).article().id().startsWith(DAMAGED)
+        return article.getFirst().article().id().startsWith(DAMAGED)
                 && article.stream().allMatch(NewsExamples::isSpam);
     }
 
@@ -116,7 +116,7 @@ public final class SyntheticDamage extends DraftEditor {
         List<Example> source = draft.pick(draft.articles);
         draft.begin(source);
         String headline = headline(source);
-        if (!headline.isEmpty() && !headline.equals(parts.get(0).text()) && random.nextBoolean()) {
+        if (!headline.isEmpty() && !headline.equals(parts.getFirst().text()) && random.nextBoolean()) {
             parts.add(0, own(headline));
         }
         new StoryPassages(draft).add();
@@ -137,14 +137,14 @@ public final class SyntheticDamage extends DraftEditor {
     }
 
     private String headline(List<Example> source) {
-        return headlines.getOrDefault(source.get(0).article().id(), "");
+        return headlines.getOrDefault(source.getFirst().article().id(), "");
     }
 
     private List<Example> withFooter(String id, List<Example> source) {
         for (int left = random.nextBoolean() ? 0 : random.nextInt(4); left > 0; left--) {
             parts.add(spam(random.nextInt(3) == 0 ? draft.pick(draft.titles) : draft.pool.siteLine()));
         }
-        return SyntheticParagraph.rows(id, parts, source.get(0).site());
+        return SyntheticParagraph.rows(id, parts, source.getFirst().site());
     }
 
     /** Makes a news brief of up to three sentences, so that shortness is not mistaken for a sign of an error page. */
@@ -163,11 +163,11 @@ public final class SyntheticDamage extends DraftEditor {
             parts.add(focus(own(String.join(" ", title.subList(0, words)))));
         }
         for (int left = random.nextBoolean() ? 1 : 2 + random.nextInt(2); left > 0 && !draft.unused.isEmpty(); left--) {
-            parts.add(focus(own(draft.shortSentence(random.nextBoolean() ? 18 : 99, draft.unused.get(0)))));
+            parts.add(focus(own(draft.shortSentence(random.nextBoolean() ? 18 : 99, draft.unused.getFirst()))));
         }
         if (parts.isEmpty() || random.nextInt(4) == 0) {
             parts.add(focus(spam(draft.pool.siteLine())));
         }
-        return SyntheticParagraph.rows(id, parts, source.get(0).site());
+        return SyntheticParagraph.rows(id, parts, source.getFirst().site());
     }
 }

@@ -102,7 +102,9 @@ public final class SyntheticLayouts {
 
     /** The beginning of an article, mostly below its title. */
     private void story(Story host, int most) {
-        if (!host.title().isEmpty() && !host.paragraphs().get(0).text().equals(host.title()) && random.nextInt(4) > 0) {
+        if (!host.title().isEmpty()
+                && !host.paragraphs().getFirst().text().equals(host.title())
+                && random.nextInt(4) > 0) {
             own(host.title());
         }
         parts.addAll(host.paragraphs().subList(0, Math.min(host.paragraphs().size(), 3 + random.nextInt(most))));
@@ -268,7 +270,7 @@ public final class SyntheticLayouts {
             parts.add(teaser(story.title().isEmpty() ? pick(pool.titles()) : story.title()));
             List<String> prose = proseOf(story);
             if (withProse && !prose.isEmpty()) {
-                parts.add(spam(Prose.sentences(prose.get(0)).get(0), Kinds.BLURB));
+                parts.add(spam(Prose.sentences(prose.getFirst()).getFirst(), Kinds.BLURB));
             }
             if (under == 0) {
                 site(phrase("times").replace("%d", Integer.toString(1 + random.nextInt(11))));

@@ -170,7 +170,7 @@ public final class SyntheticLists {
     }
 
     private static String join(List<String> parts) {
-        return String.join(UNSPACED.matcher(parts.get(0)).matches() ? "" : " ", parts);
+        return String.join(UNSPACED.matcher(parts.getFirst()).matches() ? "" : " ", parts);
     }
 
     private String pick(List<String> items) {

@@ -100,12 +100,12 @@ final class NetworkDataReader {
 
     private void addEnglish() {
         for (List<Example> rows : Example.byArticle(english.labelled()).values()) {
-            (english.isChosen(rows.get(0)) ? selected : drawn)
+            (english.isChosen(rows.getFirst()) ? selected : drawn)
                     .add(LabelledText.of(rows, LanguageDetector.ENGLISH, row -> 1));
         }
         for (List<Example> rows : Example.byArticle(english.pages()).values()) {
-            if (!WrittenTexts.isWritten(rows.get(0))) {
-                (NewsExamples.isWebPage(rows.get(0)) ? webPages : selected)
+            if (!WrittenTexts.isWritten(rows.getFirst())) {
+                (NewsExamples.isWebPage(rows.getFirst()) ? webPages : selected)
                         .add(LabelledText.of(rows, LanguageDetector.ENGLISH, row -> 1));
             }
         }
@@ -131,7 +131,7 @@ final class NetworkDataReader {
     }
 
     private static Article article(LanguageText text) {
-        return text.rows().get(0).article();
+        return text.rows().getFirst().article();
     }
 
     private Sources sources(LabelFiles labels, OtherLanguageData other) throws IOException {

@@ -59,7 +59,7 @@ final class TextFiles {
                 json.path("language").asText(),
                 subject,
                 Source.WRITTEN,
-                lines.get(0).text(),
+                lines.getFirst().text(),
                 lines);
     }
 

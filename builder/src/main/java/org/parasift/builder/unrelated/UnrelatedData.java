@@ -183,7 +183,7 @@ public final class UnrelatedData {
 
     private void add(Text text) {
         if (!text.lines().isEmpty()
-                && !ParagraphSplitter.trim(text.lines().get(0).text()).isEmpty()) {
+                && !ParagraphSplitter.trim(text.lines().getFirst().text()).isEmpty()) {
             texts.add(text);
         }
     }

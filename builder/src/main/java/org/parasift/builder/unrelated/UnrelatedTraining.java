@@ -152,7 +152,7 @@ public final class UnrelatedTraining {
     /** A short line in another language may pass for English, and then counts as English. */
     private void addSingleParagraph(Line line, Text text, ContentWeights weights) {
         Article alone = Article.of("", List.of(line.text()));
-        Verdict verdict = classifier.classify(alone).get(0);
+        Verdict verdict = classifier.classify(alone).getFirst();
         Topic topic = classifier.topic(alone).orElseThrow();
         page.open(alone, Tokenizer.standard());
         words.read(page, 0, 0);

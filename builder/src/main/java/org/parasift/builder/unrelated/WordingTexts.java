@@ -120,7 +120,7 @@ final class WordingTexts {
         SplittableRandom random = new SplittableRandom(settings.seed());
         List<Text> teasers = new ArrayList<>();
         for (Text article : articles) {
-            String first = article.lines().get(0).text();
+            String first = article.lines().getFirst().text();
             if (article.isEnglish()
                     && article.subject() == Subject.GEOPOLITICS
                     && first.length() <= MAX_HEADLINE

@@ -135,7 +135,7 @@ final class WordingTraining {
 
     private void addSingleParagraph(Line line, Subject subject, ContentWeights content, WordingWeights wording) {
         Article alone = Article.of("", List.of(line.text()));
-        Verdict verdict = classifier.classify(alone).get(0);
+        Verdict verdict = classifier.classify(alone).getFirst();
         if (verdict.basis().isUnreadable() || verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
             return;
         }

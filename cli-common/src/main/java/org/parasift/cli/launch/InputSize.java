@@ -40,7 +40,7 @@ final class InputSize {
             }
         }
         // Without a file, train reads the seeds, and other commands read standard input.
-        return total == 0 && !arguments.get(0).equals("train") ? LARGE : total;
+        return total == 0 && !arguments.getFirst().equals("train") ? LARGE : total;
     }
 
     private static long add(long before, File file) {

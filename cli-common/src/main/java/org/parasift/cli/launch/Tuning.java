@@ -120,10 +120,10 @@ enum Tuning {
      * @param inputBytes the size of the input, or null to measure the files that the arguments name
      */
     static Tuning of(List<String> arguments, @Nullable Long inputBytes) {
-        if (arguments.isEmpty() || arguments.get(0).startsWith("-")) {
+        if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
             return SHORT;
         }
-        return switch (arguments.get(0)) {
+        return switch (arguments.getFirst()) {
             case "help", "man", "completion", "inspect" -> SHORT;
             case "classify", "clean", "explain", "restore", "templates", "tokenize" ->
                 isBelow(InputSize.LARGE, arguments, inputBytes) ? SHORT : LONG;

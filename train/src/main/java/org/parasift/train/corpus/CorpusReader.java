@@ -355,7 +355,7 @@ public final class CorpusReader {
     private static List<Example> examples(String id, List<Row> rows, @Nullable Article article) {
         if (article == null) {
             throw new MalformedDataException(
-                    rows.get(0).line(), "article " + quote(id), "the name of a .txt file in the same folder");
+                    rows.getFirst().line(), "article " + quote(id), "the name of a .txt file in the same folder");
         }
         int paragraphs = article.paragraphs().size();
         for (Row row : rows) {

@@ -95,7 +95,7 @@ public final class FewLabelsRun {
         Corpus sections = sections(data.resolve(SECTIONS));
         FewLabelsRun run = new FewLabelsRun(Files.createTempDirectory("parasift-bench"), draws, progress);
         try {
-            run.measure("Nine sections", sections, sizes.get(0), rest -> rest);
+            run.measure("Nine sections", sections, sizes.getFirst(), rest -> rest);
             for (int size : sizes) {
                 run.measure("AG News", news.train(), size, rest -> news.test().counted());
             }
@@ -191,7 +191,7 @@ public final class FewLabelsRun {
                 Locale.ROOT,
                 "On %s, Parasift scores %.1f%% and the best baseline %.1f%%.",
                 group,
-                means.get(0),
+                means.getFirst(),
                 Collections.max(means.subList(1, means.size()))));
     }
 
@@ -206,7 +206,7 @@ public final class FewLabelsRun {
                     "fastText", Competitor::fastText, Preprocessing.FASTTEXT, List.of(FASTTEXT));
             systems.put(
                     fastText.name(),
-                    draw -> fastText.run(draw, folder, progress).get(0).right());
+                    draw -> fastText.run(draw, folder, progress).getFirst().right());
         }
         return systems;
     }

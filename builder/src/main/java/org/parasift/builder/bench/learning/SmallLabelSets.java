@@ -110,7 +110,9 @@ public final class SmallLabelSets {
     private List<List<Example>> inPageOrder(List<List<Example>> pool) {
         return LabellingOrder.of(
                         ParagraphClassifier.of(base),
-                        pool.stream().map(article -> article.get(0).article()).toList(),
+                        pool.stream()
+                                .map(article -> article.getFirst().article())
+                                .toList(),
                         Set.of())
                 .stream()
                 .map(pool::get)
@@ -180,7 +182,7 @@ public final class SmallLabelSets {
 
     private static List<List<List<Example>>> bySite(List<List<Example>> articles) {
         return List.copyOf(articles.stream()
-                .collect(Collectors.groupingBy(article -> article.get(0).site(), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(article -> article.getFirst().site(), TreeMap::new, Collectors.toList()))
                 .values());
     }
 

@@ -69,11 +69,11 @@ public final class HtmlRun {
         for (String file : FILES) {
             hashes.put(file, Hashes.sha256(Files.readAllBytes(data.resolve(file))));
         }
-        pages = LabelledPage.read(data.resolve(FILES.get(0))).stream()
+        pages = LabelledPage.read(data.resolve(FILES.getFirst())).stream()
                 .limit(quick ? QUICK_PAGES : Long.MAX_VALUE)
                 .toList();
         LabelledPage.readLines(
-                        data.resolve(FILES.get(0)),
+                        data.resolve(FILES.getFirst()),
                         List.of(),
                         json -> Map.entry(
                                 json.path("id").asText(), json.path("origin").asText(UNKNOWN_SOURCE)))

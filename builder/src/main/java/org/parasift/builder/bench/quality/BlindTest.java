@@ -49,8 +49,8 @@ public final class BlindTest {
                 .withFinding(
                         "On %d articles from unseen sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
                         articles,
-                        own.get(0).f1().value(),
-                        100 * own.get(0).kept().value());
+                        own.getFirst().f1().value(),
+                        100 * own.getFirst().kept().value());
     }
 
     private static List<Object> row(String name, SpamScores of) {

@@ -53,7 +53,7 @@ public record CostBenefitRun(Path folder, boolean quick) {
                         articles.describe())
                 .withFinding(
                         "On the English development sites, average precision is %.3f with the whole network, and lowest (%.3f) %s.",
-                        precision(inputs, inputs.rows().get(0)),
+                        precision(inputs, inputs.rows().getFirst()),
                         precision(inputs, worst),
                         inputs.cell(worst, "Recipe").text());
     }

@@ -39,7 +39,7 @@ final class CollectedArticles {
         }
         Map<String, JsonNode> records = new HashMap<>();
         for (String file : spans.values().stream()
-                .map(rows -> rows.get(0).get("file"))
+                .map(rows -> rows.getFirst().get("file"))
                 .distinct()
                 .toList()) {
             JsonLines.read(data.resolve(file), List.of("id", "text"), hashes, (json, line) -> {
@@ -52,7 +52,7 @@ final class CollectedArticles {
         spans.forEach((id, rows) -> {
             JsonNode record = records.get(id);
             if (record == null) {
-                CSVRecord row = rows.get(0);
+                CSVRecord row = rows.getFirst();
                 throw new InputException(
                         labels.toString(), row.getRecordNumber() + 1, "article " + id, "an id in " + row.get("file"));
             }

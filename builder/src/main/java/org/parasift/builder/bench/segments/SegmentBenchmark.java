@@ -93,7 +93,7 @@ public final class SegmentBenchmark {
                 collected(CollectedArticles.read(data, collected, allHashes)),
                 misplaced(articles),
                 otherLanguages(articles(otherLanguages)));
-        double[] headline = total(counts(models.get(0), scrape(articles, Scraper.ONE_SPACE)));
+        double[] headline = total(counts(models.getFirst(), scrape(articles, Scraper.ONE_SPACE)));
         return new ScoreReport(
                         "segments",
                         "Missing and misplaced line breaks",
@@ -110,8 +110,8 @@ public final class SegmentBenchmark {
         List<String> all = List.copyOf(methods.keySet());
         List<List<Object>> rows = new ArrayList<>();
         rows.addAll(rows("joined with one space", scrape(articles, Scraper.ONE_SPACE), all));
-        rows.addAll(
-                rows("joined without a space", scrape(articles, Scraper.NO_SPACE), List.of(models.get(0), SENTENCES)));
+        rows.addAll(rows(
+                "joined without a space", scrape(articles, Scraper.NO_SPACE), List.of(models.getFirst(), SENTENCES)));
         rows.addAll(rows("joined with two spaces", scrape(articles, Scraper.TWO_SPACES), models.subList(0, 1)));
         rows.addAll(rows("joined with a backslash and n", scrape(articles, Scraper.BACKSLASH_N), models.subList(0, 1)));
         rows.addAll(rows("joined with NEWLINE_CHAR", scrape(articles, Scraper.NEWLINE_CHAR), models.subList(0, 1)));

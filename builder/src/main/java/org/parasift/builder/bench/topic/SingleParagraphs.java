@@ -99,7 +99,7 @@ final class SingleParagraphs {
 
     private static List<Verdict> classify(ParagraphClassifier by, List<String> texts) {
         return texts.parallelStream()
-                .map(text -> by.classify(Article.of("", List.of(text))).get(0))
+                .map(text -> by.classify(Article.of("", List.of(text))).getFirst())
                 .toList();
     }
 

@@ -121,7 +121,7 @@ record ParquetField(SchemaElement element, List<ParquetField> children, Optional
         if (members.size() == 1
                 && (element.isSetConverted_type()
                         || (isRepeated() && element.getName().matches("list|bag")))) {
-            return members.get(0); // a wrapper of a list or map
+            return members.getFirst(); // a wrapper of a list or map
         }
         ObjectNode object = JSON.objectNode();
         for (int i = 0; i < members.size(); i++) {

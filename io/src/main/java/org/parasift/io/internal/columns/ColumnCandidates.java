@@ -118,7 +118,7 @@ public final class ColumnCandidates {
     private static double labelScore(ColumnProfile column, long rows) {
         double name =
                 (isNamed(column, LABEL) ? 3 : 0) + (isNamed(column, TASK) ? 1.5 : 0) - (isMetadata(column) ? 2 : 0);
-        double commonest = (double) column.values().get(0).getValue() / column.filled();
+        double commonest = (double) column.values().getFirst().getValue() / column.filled();
         double tooMany = Math.max(0, Math.log((double) column.distinct() / MAX_ANSWERS));
         return name + 3.0 * column.filled() / rows - tooMany - (commonest > 0.95 ? 1 : 0);
     }

@@ -114,7 +114,7 @@ public final class ColumnGuess {
                 && labels.size() == 1
                 && REQUIRED.stream().allMatch(field -> empty(field).isEmpty())
                 && missing.stream().noneMatch(this::isGiven)
-                && (!missing.contains(Field.LABEL) || !ColumnCandidates.isMetadata(labels.get(0)));
+                && (!missing.contains(Field.LABEL) || !ColumnCandidates.isMetadata(labels.getFirst()));
     }
 
     /** Returns the first candidates, or no columns if none can be the text or the label. */
@@ -126,14 +126,16 @@ public final class ColumnGuess {
 
     private String best(Field field, List<ColumnProfile> candidates) {
         List<String> names = candidates.stream().map(ColumnProfile::name).toList();
-        return (isGiven(field) ? Suggestion.of(name(field), names) : Optional.<String>empty()).orElse(names.get(0));
+        return (isGiven(field) ? Suggestion.of(name(field), names) : Optional.<String>empty()).orElse(names.getFirst());
     }
 
     /** Says which columns a {@linkplain #isCertain certain} guess uses. */
     public Problem notice() {
-        String cause = (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0))
-                + (texts.get(0).holdsTexts() ? "" : ", which " + texts.get(0).contents().phrase + ",")
-                + " and the label from " + shown(labels.get(0))
+        String cause = (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.getFirst())
+                + (texts.getFirst().holdsTexts()
+                        ? ""
+                        : ", which " + texts.getFirst().contents().phrase + ",")
+                + " and the label from " + shown(labels.getFirst())
                 + ", the only columns that fit";
         return Problem.of(cause).see(Setting.TEXT_COLUMN, Setting.LABEL_COLUMN);
     }

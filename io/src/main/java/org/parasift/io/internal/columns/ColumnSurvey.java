@@ -165,7 +165,7 @@ final class ColumnSurvey {
         List<ColumnProfile> alike = columns.values().stream()
                 .filter(column -> FieldNames.plain(column.name()).equals(FieldNames.plain(name)))
                 .toList();
-        return alike.size() == 1 ? Optional.of(alike.get(0)) : Optional.ofNullable(columns.get(name));
+        return alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.ofNullable(columns.get(name));
     }
 
     /** Returns the column in which the readers find a field, if it is requested and its name is not ambiguous. */

@@ -53,7 +53,7 @@ final class RecordedColumns {
         if (texts.contains(number)) {
             return Optional.of(number);
         }
-        return texts.size() == 1 ? Optional.of(texts.get(0)) : Optional.empty();
+        return texts.size() == 1 ? Optional.of(texts.getFirst()) : Optional.empty();
     }
 
     private static boolean isNumber(String name) {

@@ -161,7 +161,7 @@ final class LabelStudioReader extends DataReader {
             throw new MalformedDataException(
                     tasks.line(), options.fields().missing(Field.TEXT, keys).problem());
         }
-        return annotated.orElse(strings.isEmpty() ? "" : strings.get(0));
+        return annotated.orElse(strings.isEmpty() ? "" : strings.getFirst());
     }
 
     /** Returns the answers of each annotation that counts, by control. */
@@ -215,7 +215,7 @@ final class LabelStudioReader extends DataReader {
                                     "one")
                             .withRemedy(Phrase.of("select it with ").plus(Setting.LABEL_COLUMN)));
         }
-        return candidates.get(0);
+        return candidates.getFirst();
     }
 
     /** Returns the most frequent answer, which is blank if nothing was chosen. A tie or an unannotated task has none. */

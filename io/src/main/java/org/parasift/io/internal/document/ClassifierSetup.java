@@ -40,7 +40,7 @@ record ClassifierSetup(String id, Article article, Origin origin) {
     /** Returns whether the only paragraph is less than the text, as in a line with fastText's labels. */
     private boolean isPartOfLine() {
         return article.paragraphs().size() == 1
-                && article.paragraphs().get(0).length() < article.text().length();
+                && article.paragraphs().getFirst().length() < article.text().length();
     }
 
     /** The only article of a file has no number in its id. It is cleaned like any text, so it keeps its headline. */

@@ -55,7 +55,7 @@ public sealed interface InputDocument {
         if (HtmlText.isPage(origin.value())) {
             HtmlText.page(id, origin.value(), remarks::add);
         }
-        String cause = remarks.isEmpty() ? " (expected a line that is not blank)" : ": " + remarks.get(0);
+        String cause = remarks.isEmpty() ? " (expected a line that is not blank)" : ": " + remarks.getFirst();
         return new Failed(id, Problem.of("no paragraph" + cause).at(where));
     }
 
@@ -77,7 +77,8 @@ public sealed interface InputDocument {
         HtmlText.Parsed parsed = HtmlText.parsePage(id, html, remarks::add, markdown);
         WebPage page = parsed.page();
         if (page.article().paragraphs().isEmpty() && !remarks.isEmpty()) {
-            return new Failed(id, Problem.of("no paragraph: " + remarks.get(0)).at(where));
+            return new Failed(
+                    id, Problem.of("no paragraph: " + remarks.getFirst()).at(where));
         }
         remarks.forEach(remark -> notices.add(remark, where));
         return whole || page.article().paragraphs().isEmpty()

@@ -41,7 +41,7 @@ public final class NestedText {
      */
     public static boolean isIn(FieldNames fields, List<String> columns, List<List<String>> paths) {
         int column = paths.isEmpty() ? -1 : fields.find(Field.TEXT, columns);
-        if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(columns.get(column)))) {
+        if (column >= 0 && paths.stream().anyMatch(path -> path.getFirst().equals(columns.get(column)))) {
             return true;
         }
         if (!paths.isEmpty() && !fields.isNamed(Field.TEXT) && mayBeChosen(columns, paths)) {
@@ -49,7 +49,7 @@ public final class NestedText {
         }
         return (column < 0 || !fields.isTextName(columns.get(column)))
                 && paths.stream()
-                        .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")
+                        .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.getFirst() + ".")
                                 || path.stream().anyMatch(fields::isTextName));
     }
 

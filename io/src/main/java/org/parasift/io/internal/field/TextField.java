@@ -101,7 +101,7 @@ public final class TextField {
         ranked.sort(ORDER);
         // A guess competes only with a page format that is just as near.
         if (!ranked.isEmpty()) {
-            guesses.removeIf(guess -> guess.distance != ranked.get(0).distance);
+            guesses.removeIf(guess -> guess.distance != ranked.getFirst().distance);
         }
         boolean isOnlyGuess = guesses.size() == 1
                 && ranked.stream().noneMatch(other -> other.kind == Kind.FORMAT && endsLikeText(other.name));
@@ -159,7 +159,7 @@ public final class TextField {
 
     /** Returns the index of the first choice, or -1 if no field has the name of a text. */
     int first() {
-        return candidates.isEmpty() ? -1 : candidates.get(0).index;
+        return candidates.isEmpty() ? -1 : candidates.getFirst().index;
     }
 
     /** Returns the indexes of all fields that {@link #choose} can return. */

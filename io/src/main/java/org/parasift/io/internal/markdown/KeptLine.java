@@ -80,7 +80,7 @@ final class KeptLine {
     /** Groups lines by their container at a depth, counted from 0. */
     static List<Group> byContainer(List<KeptLine> lines, int depth) {
         return split(lines, kept -> kept.container(depth)).stream()
-                .map(group -> new Group(group.get(0).container(depth), group))
+                .map(group -> new Group(group.getFirst().container(depth), group))
                 .toList();
     }
 

@@ -59,9 +59,9 @@ final class Tables {
         cells.forEach(group -> rows.computeIfAbsent(cell(group).row(), row -> new TreeMap<>())
                 .put(cell(group).column(), group));
         List<Map<Integer, Group>> ordered = List.copyOf(rows.values());
-        boolean hasHeader = ordered.get(0).values().stream().allMatch(Tables::isHeader);
+        boolean hasHeader = ordered.getFirst().values().stream().allMatch(Tables::isHeader);
         Node head = new TableHead();
-        head.appendChild(row(hasHeader ? ordered.get(0) : Map.of(), columns, inlines, true));
+        head.appendChild(row(hasHeader ? ordered.getFirst() : Map.of(), columns, inlines, true));
         Node body = new TableBody();
         ordered.stream().skip(hasHeader ? 1 : 0).forEach(row -> body.appendChild(row(row, columns, inlines, false)));
         Node table = new TableBlock();

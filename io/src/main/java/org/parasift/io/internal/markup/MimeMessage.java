@@ -31,7 +31,7 @@ public record MimeMessage(boolean isPage, MarkupSource source, Optional<Problem>
     public static List<MimeMessage> parseAll(byte[] bytes, Optional<Charset> named, Consumer<String> notices) {
         List<MimeMessage> bodies = new ArrayList<>();
         List<MimePart> messages = new ArrayList<>(List.of(MimePart.parse(bytes, named)));
-        if (messages.get(0).parts.stream().anyMatch(part -> part.isCutOff(bytes))) {
+        if (messages.getFirst().parts.stream().anyMatch(part -> part.isCutOff(bytes))) {
             notices.accept("the message is cut off inside a MIME part, so its text may be incomplete");
         }
         for (int i = 0; i < messages.size(); i++) {

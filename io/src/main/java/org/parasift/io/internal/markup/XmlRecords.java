@@ -90,7 +90,7 @@ final class XmlRecords {
                             inArticle || ARTICLES.contains(name) || (ownText && !name.equals("envelope")),
                             depth + 1);
             below.add(own);
-            if (own.size() == 1 && own.get(0).equals(child)) {
+            if (own.size() == 1 && own.getFirst().equals(child)) {
                 kinds.add(name(child));
             }
         }
@@ -105,14 +105,14 @@ final class XmlRecords {
                 && (hasTitle(found.get(0))
                         ? ownProse || (ownText && hasTitle(element))
                         : ownProse
-                                && (isArticleName(name(found.get(0)))
-                                        || name(found.get(0)).equals(name)));
+                                && (isArticleName(name(found.getFirst()))
+                                        || name(found.getFirst()).equals(name)));
         if (record && found.size() <= 1 && !nestedArticle) {
             // The text column of a row may be called "article".
             boolean column = !found.isEmpty()
-                    && children.contains(found.get(0))
-                    && found.get(0).childrenSize() == 0
-                    && found.get(0).attributesSize() == 0;
+                    && children.contains(found.getFirst())
+                    && found.getFirst().childrenSize() == 0
+                    && found.getFirst().attributesSize() == 0;
             return found.isEmpty() || ownText || column || ARTICLES.contains(name) ? List.of(element) : found;
         }
         if ((ownText || ownProse) && !name.equals("envelope")) {
@@ -174,7 +174,7 @@ final class XmlRecords {
 
     /** Returns whether elements of one name are separate articles rather than the parts of one. */
     private static boolean areArticles(List<Element> holders, Element scope, Predicate<Element> hasTitle) {
-        Element first = holders.get(0);
+        Element first = holders.getFirst();
         Element parent = first.parent();
         if (parent == null
                 || first.parents().stream().anyMatch(above -> name(above).matches("body|text|main"))) {

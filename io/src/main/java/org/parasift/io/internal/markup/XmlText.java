@@ -121,8 +121,8 @@ public final class XmlText {
     private static void addArticles(Element root, boolean only, List<Article> articles) {
         List<Element> records = XmlRecords.in(root);
         boolean row = records.size() == 1
-                && !records.get(0).equals(root)
-                && (XmlRecords.isRow(records.get(0)) || XmlRecords.hasTitle(records.get(0)));
+                && !records.getFirst().equals(root)
+                && (XmlRecords.isRow(records.getFirst()) || XmlRecords.hasTitle(records.getFirst()));
         if (records.size() < 2 && !row) {
             Article article = article(root, content(root, false), Set.of());
             // A file that is one article is named after the file.

@@ -175,7 +175,7 @@ record JsonNesting(JsonFields fields) {
         boolean article = false;
         for (Map.Entry<String, JsonNode> member : node.properties()) {
             JsonNode value = member.getValue();
-            if (!path.isEmpty() && member.getKey().equals(path.get(0))) {
+            if (!path.isEmpty() && member.getKey().equals(path.getFirst())) {
                 if (path.size() > 1) {
                     collect(value, path.subList(1, path.size()), found);
                 }

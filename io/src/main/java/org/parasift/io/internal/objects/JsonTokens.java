@@ -122,7 +122,7 @@ final class JsonTokens implements Closeable {
 
     /** Returns whether the unfinished object spans lines and has its opening brace on a line of its own. */
     boolean isPrettyPrinted() {
-        return spansLines() && firstLines().get(0).strip().equals("{");
+        return spansLines() && firstLines().getFirst().strip().equals("{");
     }
 
     /** Returns the first lines that the parser has received, except for blank ones. */

@@ -56,7 +56,7 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
             end = Headlines.endOfNames(lines, known, count);
         }
         List<ExportLine> doubtful = new ArrayList<>(Headlines.doubtfulAbove(lines, start, 0));
-        if (!doubtful.isEmpty() && SectionNames.matches(doubtful.get(0).text())) {
+        if (!doubtful.isEmpty() && SectionNames.matches(doubtful.getFirst().text())) {
             doubtful.remove(0);
         }
         doubtful.addAll(doubtfulBelow(lines, end, count));

@@ -77,7 +77,7 @@ final class NexisHtml {
 
     /** A passage that was pasted into a page may have the anchor alone. */
     private boolean hasCounterOrField() {
-        return (ExportLines.isCounter(lines.get(0)) && !PressDate.hasYear(lines.get(0)))
+        return (ExportLines.isCounter(lines.getFirst()) && !PressDate.hasYear(lines.getFirst()))
                 || blocks.stream().filter(this::isField).count() > 1;
     }
 
@@ -144,7 +144,7 @@ final class NexisHtml {
 
     /** Finds the source. A copyright above it may have its own blocks, or share one with it. */
     private Source source() {
-        int first = ExportLines.isCounter(lines.get(0)) ? 1 : 0;
+        int first = ExportLines.isCounter(lines.getFirst()) ? 1 : 0;
         if (!ExportLines.isCopyright(ExportLines.at(lines, first))) {
             return new Source(ExportLines.at(lines, first), first);
         }
@@ -175,7 +175,9 @@ final class NexisHtml {
     }
 
     private boolean isFormattedLikeFirst(Element block) {
-        return block.select("p").attr("class").equals(blocks.get(0).select("p").attr("class"));
+        return block.select("p")
+                .attr("class")
+                .equals(blocks.getFirst().select("p").attr("class"));
     }
 
     /** The block may go on with an edition, or the date of a correction. */

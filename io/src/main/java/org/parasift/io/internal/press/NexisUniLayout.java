@@ -123,7 +123,8 @@ final class NexisUniLayout {
     private static List<List<ExportLine>> sections(List<ExportLine> lines) {
         List<List<ExportLine>> sections = new ArrayList<>();
         for (ExportLine line : lines) {
-            boolean isNotes = line.matches(NOTES) && !lines.get(0).formatting().underlined();
+            boolean isNotes =
+                    line.matches(NOTES) && !lines.getFirst().formatting().underlined();
             if (isHeading(line) || isNotes) {
                 sections.add(new ArrayList<>());
             }
@@ -134,10 +135,10 @@ final class NexisUniLayout {
 
     private static boolean isIndex(List<ExportLine> section, boolean first) {
         List<ExportLine> lines = section.subList(1, section.size());
-        if (isNamed(section.get(0), INDEX)) {
+        if (isNamed(section.getFirst(), INDEX)) {
             // The story may have a subheading with this name.
             return !lines.isEmpty()
-                    && ExportLines.isField(lines.get(0).text())
+                    && ExportLines.isField(lines.getFirst().text())
                     && lines.stream().noneMatch(NexisUniLayout::isStory);
         }
         return !first && lines.stream().allMatch(line -> isField(line) && !isLead(line));

@@ -183,7 +183,7 @@ public final class PressExports {
             }
             return end + (text.startsWith("\r\n", end) ? 2 : 1);
         }
-        int start = next.get(0).range().start();
+        int start = next.getFirst().range().start();
         while (!ParagraphSplitter.isLineEnd(text.charAt(start - 1))) {
             start--;
         }

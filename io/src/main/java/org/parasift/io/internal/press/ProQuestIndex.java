@@ -96,7 +96,7 @@ final class ProQuestIndex {
     private static boolean repeats(List<ExportLine> field, String title) {
         String headline = ExportLines.oneLine(title);
         String value = value(field);
-        if (field.get(0).startsWith(TITLE)
+        if (field.getFirst().startsWith(TITLE)
                 && startsWith(value, SUBHEADING.matcher(headline).replaceFirst(""))) {
             return true;
         }

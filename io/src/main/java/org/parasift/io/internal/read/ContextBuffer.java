@@ -104,7 +104,7 @@ final class ContextBuffer {
                     .filter(record -> !text(record).isEmpty())
                     .map(byRecord::get)
                     .toList();
-            join(rows.article(), inFileOrder.get(0), paragraphs);
+            join(rows.article(), inFileOrder.getFirst(), paragraphs);
         } catch (MalformedDataException e) {
             Problem problem = e.problem().at(file, e.line());
             for (Slot slot : inFileOrder) {

@@ -189,7 +189,7 @@ public final class ArticleRows {
         size -= rows.size;
         rows.paragraphs.sort(Comparator.comparingInt(Paragraph::number));
         int count = rows.paragraphs.size();
-        boolean goesOn = !startsAnew && following > 0 && count > 0 && rows.paragraphs.get(0).number == following;
+        boolean goesOn = !startsAnew && following > 0 && count > 0 && rows.paragraphs.getFirst().number == following;
         int start = goesOn ? following : fromZero ? 0 : 1;
         for (int i = 0; i < count && rows.wrong == null; i++) {
             rows.wrong = outOfOrder(rows, i, allowsGaps ? startAfterGaps(rows, i) : start);

@@ -41,7 +41,8 @@ public final class Suggestion {
             }
         }
         boolean isBeginning = begun.size() == 1 && typed.length() >= SHORTEST_BEGINNING;
-        return Optional.of(best.isEmpty() && isBeginning ? begun.get(0) : best).filter(name -> !name.isEmpty());
+        return Optional.of(best.isEmpty() && isBeginning ? begun.getFirst() : best)
+                .filter(name -> !name.isEmpty());
     }
 
     /** Corrects the first wrong name in a missing path, if that gives a path that exists. */

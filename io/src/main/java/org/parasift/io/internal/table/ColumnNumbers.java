@@ -55,7 +55,7 @@ final class ColumnNumbers {
 
     /** Returns whether a row counts from 0 or 1, after the blank name of an index. One number may be the label of a blank text. */
     private static boolean isConsecutive(List<String> cells, List<List<String>> rows) {
-        List<String> named = cells.subList(cells.get(0).isEmpty() ? 1 : 0, cells.size());
+        List<String> named = cells.subList(cells.getFirst().isEmpty() ? 1 : 0, cells.size());
         int first = FieldNames.number(named.get(0));
         return (first == 0 || first == 1)
                 && (named.size() > 1 || rows.stream().allMatch(row -> row.size() == 1))
@@ -87,7 +87,7 @@ final class ColumnNumbers {
 
     /** Returns whether the first of some rows that are read as data seems to name the columns. */
     static boolean resemblesHeader(FieldNames fields, List<List<String>> rows) {
-        List<String> first = rows.get(0).stream().map(String::strip).toList();
+        List<String> first = rows.getFirst().stream().map(String::strip).toList();
         return hasCommonName(fields, first) || standsOut(fields, first, rows.subList(1, rows.size()));
     }
 
@@ -150,7 +150,7 @@ final class ColumnNumbers {
         if (!fields.isWanted(Field.TEXT) || fields.isNamed(Field.TEXT) || !fields.textNeeded() || rows.isEmpty()) {
             return problem;
         }
-        List<String> first = rows.get(0);
+        List<String> first = rows.getFirst();
         if (first.stream().map(Field::plain).anyMatch(name -> isKnown(fields, name))) {
             return problem;
         }
@@ -175,11 +175,11 @@ final class ColumnNumbers {
 
     /** Returns whether rows have no separator, or only as punctuation, which divides each into another number of cells. */
     private static boolean isOneColumn(List<List<String>> rows) {
-        List<String> first = rows.get(0);
+        List<String> first = rows.getFirst();
         long alike = rows.stream()
                 .filter(row -> row.size() > 1 && row.size() == first.size())
                 .count();
-        return words(first.get(0)) >= MIN_WORDS && 2 * alike <= rows.size();
+        return words(first.getFirst()) >= MIN_WORDS && 2 * alike <= rows.size();
     }
 
     private static boolean isKnown(FieldNames fields, String name) {

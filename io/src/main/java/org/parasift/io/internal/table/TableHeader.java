@@ -150,7 +150,7 @@ record TableHeader(
 
     /** Returns the first row of a table without a header. */
     Optional<FirstRows.Row> firstRow() {
-        return firstRows.map(sample -> sample.rows().get(0));
+        return firstRows.map(sample -> sample.rows().getFirst());
     }
 
     /** Returns whether the table may have been written without any quoting, as plain lists and the output of sqlite3 are. */

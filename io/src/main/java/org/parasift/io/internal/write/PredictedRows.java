@@ -219,7 +219,7 @@ public final class PredictedRows {
         } else if (result.labels().isEmpty()) {
             ours.putJson("label", "null").putJson("probability", "null");
         } else {
-            String label = result.labels().get(0);
+            String label = result.labels().getFirst();
             ours.put("label", label)
                     .putJson(
                             "probability",

@@ -130,7 +130,7 @@ final class RegularTable {
         hasConverted |= isConverted(document);
         boolean fromTsv =
                 document instanceof InputDocument.Text text && text.origin().format() == Format.TSV;
-        return rows.isEmpty() ? "" : begin(rows.get(0).header(), fromTsv);
+        return rows.isEmpty() ? "" : begin(rows.getFirst().header(), fromTsv);
     }
 
     /** Returns the header line on the first call, and an empty string afterwards. */

@@ -152,7 +152,7 @@ public final class LabellingOrder {
         while (!open.isEmpty() && order.size() < CHOSEN) {
             // Gains only decrease as articles are chosen, so earlier values are upper bounds.
             double max = -1;
-            int best = open.get(0);
+            int best = open.getFirst();
             for (int a : open) {
                 if (gain[a] > max) {
                     gain[a] = gain(own.get(a), known);

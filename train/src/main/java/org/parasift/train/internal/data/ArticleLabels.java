@@ -44,6 +44,9 @@ public final class ArticleLabels {
                 || (labels.contains(SPAM)
                         && Example.byArticle(corpus.counted()).values().stream()
                                 .anyMatch(rows -> rows.size()
-                                        == rows.get(0).article().paragraphs().size()));
+                                        == rows.getFirst()
+                                                .article()
+                                                .paragraphs()
+                                                .size()));
     }
 }

@@ -228,7 +228,7 @@ public final class VectorFile {
         // GloVe has a few words that contain spaces.
         int first = fields.size() - dimensions;
         if (first < 1 || (first > 1 && Float.isFinite(number(fields.get(first - 1))))) {
-            String found = fields.size() - 1 + " numbers after " + Quoting.quote(fields.get(0));
+            String found = fields.size() - 1 + " numbers after " + Quoting.quote(fields.getFirst());
             throw new InputException(name, line, found, Integer.toString(dimensions));
         }
         float[] vector = new float[dimensions];

@@ -115,7 +115,7 @@ public final class FineTuner {
      */
     public Model fitTopic(Corpus corpus) {
         List<List<Example>> articles = shuffled(ArticleLabels.spelled(corpus).counted()).stream()
-                .map(rows -> corpus.standalone() ? WholeArticles.paragraphs(rows.get(0)) : rows)
+                .map(rows -> corpus.standalone() ? WholeArticles.paragraphs(rows.getFirst()) : rows)
                 .map(rows -> rows.stream().map(TopicLabels::standard).toList())
                 .toList();
         return steps.stored(
@@ -185,7 +185,7 @@ public final class FineTuner {
             return steps.forPages(model, teaching);
         }
         List<Article> taught =
-                teaching.stream().map(own -> own.get(0).article()).toList();
+                teaching.stream().map(own -> own.getFirst().article()).toList();
         int newArticles = taught.size() - steps.known.copies(taught).size();
         CorrectionFit fit = steps.correction(newArticles);
         OptionalDouble dropThreshold =

@@ -146,7 +146,7 @@ public final class TableTuner {
         return TuningSteps.trainingRows(
                 articles.rows(),
                 articles.rows().parallelStream()
-                        .map(own -> steps.inputs.extractUncached(own.get(0)))
+                        .map(own -> steps.inputs.extractUncached(own.getFirst()))
                         .toList(),
                 new Recurrence(texts));
     }

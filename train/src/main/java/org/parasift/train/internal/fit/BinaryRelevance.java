@@ -132,7 +132,7 @@ public final class BinaryRelevance {
         for (String label : ownLabels) {
             positives[Collections.binarySearch(labels, label)].set(examples.size());
         }
-        examples.add(row.withLabel(NO_YES.get(0), row.kind(), row.sure()));
+        examples.add(row.withLabel(NO_YES.getFirst(), row.kind(), row.sure()));
     }
 
     /** Returns whether a trainer gives linear models, which is required. */

@@ -162,7 +162,7 @@ final class BoostedTrainer {
         IntUnaryOperator number =
                 id -> HexFormat.fromHexDigits(trained.getFeatureIDMap().get(id).getName());
         // Each round has one tree for each of Tribuo's label IDs.
-        List<Trees.Node> roots = TreeFitter.trees(trained.getInnerModels().get(0), number);
+        List<Trees.Node> roots = TreeFitter.trees(trained.getInnerModels().getFirst(), number);
         List<Integer> used = roots.stream()
                 .flatMap(BoostedTrainer::features)
                 .filter(feature -> feature >= dense)

@@ -51,7 +51,7 @@ record ArticleSection(ReportData report, RowIds ids) {
     }
 
     private View article(List<Prediction> own, Map<String, List<Example>> unsure) {
-        Article article = own.get(0).example().article();
+        Article article = own.getFirst().example().article();
         Map<Integer, Prediction> rows = new HashMap<>();
         own.forEach(row -> rows.put(row.example().paragraph(), row));
         Set<Integer> unscored = new HashSet<>();
@@ -64,8 +64,8 @@ record ArticleSection(ReportData report, RowIds ids) {
                     : paragraph(row);
             paragraphs.add(view.and("text", Html.cut(article.text(p), CHARS)));
         }
-        return View.of("id", name(own.get(0).example()))
-                .and("site", own.get(0).example().site())
+        return View.of("id", name(own.getFirst().example()))
+                .and("site", own.getFirst().example().site())
                 .and(
                         "counts",
                         NumberFormats.count(own.size(), "row") + ", "

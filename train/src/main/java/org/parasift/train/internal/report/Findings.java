@@ -78,7 +78,7 @@ public final class Findings {
                 .map(Prediction::example)
                 .toList();
         for (List<Example> rows : Example.byArticle(wanted).values()) {
-            List<Explanation> all = classifier.score(rows.get(0).input()).explanations();
+            List<Explanation> all = classifier.score(rows.getFirst().input()).explanations();
             for (Example row : rows) {
                 Explanation why = all.get(row.paragraph());
                 reasons.put(
@@ -177,7 +177,7 @@ public final class Findings {
         for (List<Prediction> own : ranked) {
             if (chosen.size() < ARTICLES && paragraphs < PARAGRAPHS) {
                 chosen.add(own);
-                paragraphs += own.get(0).example().article().paragraphs().size();
+                paragraphs += own.getFirst().example().article().paragraphs().size();
             }
         }
         return chosen;

@@ -174,7 +174,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, Opt
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        String which = checked.size() == 1 ? "any language but " + checked.get(0) : String.join(", ", missing);
+        String which = checked.size() == 1 ? "any language but " + checked.getFirst() : String.join(", ", missing);
         String cause = vectors.name().equals(VectorTable.BUILT_IN)
                 ? "the topic could not be shown to transfer reliably"
                 : "the transfer of these vectors cannot be measured";

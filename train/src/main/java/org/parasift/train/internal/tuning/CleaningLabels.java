@@ -25,7 +25,7 @@ public record CleaningLabels(LabelNames names) {
 
     /** Finds the roles of two labels: one is to be dropped, or one is {@code spam} and the other names geopolitics. */
     public static Optional<CleaningLabels> of(List<String> labels, List<String> dropLabels) {
-        String spam = dropLabels.isEmpty() ? LabelNames.STANDARD.spam() : dropLabels.get(0);
+        String spam = dropLabels.isEmpty() ? LabelNames.STANDARD.spam() : dropLabels.getFirst();
         if (labels.size() != 2 || !labels.contains(spam)) {
             return Optional.empty();
         }

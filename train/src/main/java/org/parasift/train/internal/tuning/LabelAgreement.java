@@ -65,7 +65,7 @@ public final class LabelAgreement {
     }
 
     private static List<Miss> misses(ParagraphClassifier classifier, List<Example> article) {
-        Example first = article.get(0);
+        Example first = article.getFirst();
         List<Verdict> verdicts = classifier.classify(first.input());
         boolean isAllSpam =
                 article.size() == verdicts.size() && article.stream().allMatch(LabelAgreement::isSpam);
@@ -137,7 +137,7 @@ public final class LabelAgreement {
     }
 
     private static String problem(List<Miss> misses, Cause cause) {
-        Example example = misses.get(0).row;
+        Example example = misses.getFirst().row;
         return (misses.size() == 1 ? "1 label " : misses.size() + " labels ") + cause.description
                 + (misses.size() == 1 ? ": article " : ", such as article ")
                 + Quoting.quote(example.article().id()) + ", paragraph " + example.paragraph() + ", "

@@ -56,7 +56,7 @@ public record ExportLine(
                         && paragraphs.get(i + 1).text().isEmpty();
                 Formatting formatting =
                         new Formatting(List.copyOf(bookmarks), paragraph.ruled(), underlined, false, paragraph.notes());
-                ExportLine first = own.get(0);
+                ExportLine first = own.getFirst();
                 lines.add(new ExportLine(first.text, "", first.range, afterGap ? "\n\n" : "\n", afterGap, formatting));
                 lines.addAll(own.subList(1, own.size()));
                 bookmarks.clear();

@@ -31,9 +31,9 @@ public final class HeadlineLines {
 
     private static List<ExportLine> spelling(String letters, List<ExportLine> lines, int first) {
         List<ExportLine> run = new ArrayList<>(lines.subList(first, Math.min(lines.size(), first + MAX_LINES)));
-        Matcher label = LABEL.matcher(run.get(0).text());
-        if (!letters.startsWith(letters(run.get(0).text())) && label.lookingAt()) {
-            run.set(0, run.get(0).from(label.end()));
+        Matcher label = LABEL.matcher(run.getFirst().text());
+        if (!letters.startsWith(letters(run.getFirst().text())) && label.lookingAt()) {
+            run.set(0, run.getFirst().from(label.end()));
         }
         return run.subList(0, linesThatSpell(letters, run));
     }
