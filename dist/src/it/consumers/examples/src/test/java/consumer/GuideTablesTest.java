@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -18,18 +19,21 @@ import org.parasift.token.Tailoring;
 import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
 
-/** The tailorings and feature families in the guides work as shown. */
+/** The guides list every tailoring, and show feature families in a form that the library accepts. */
 class GuideTablesTest {
     private static final Path GUIDES = Path.of(System.getProperty("parasift.root"), "docs", "guides");
 
     @Test
     void eachTailoringKeepsItsExampleWhole() throws IOException {
+        Set<Tailoring> listed = EnumSet.noneOf(Tailoring.class);
         for (MatchResult row : find("tokenizing.md", "(?m)^\\| `(\\w+)` \\|.*\\| `(.+)` \\|$")) {
             Tailoring tailoring = Tailoring.valueOf(row.group(1));
             List<String> whole = List.of(Tokenizer.fold(row.group(2)));
             assertEquals(whole, words(Tokenizer.with(Set.of(tailoring)), row.group(2)));
             assertNotEquals(whole, words(Tokenizer.standard(), row.group(2)));
+            listed.add(tailoring);
         }
+        assertEquals(EnumSet.allOf(Tailoring.class), listed);
     }
 
     @Test
@@ -41,7 +45,9 @@ class GuideTablesTest {
 
     @Test
     void eachFamilyParsesWithAndWithoutItsOptionalParameters() throws IOException {
-        for (MatchResult row : find("features.md", "(?m)^\\| `(([\\w-]+)[^`]*)` \\|")) {
+        List<MatchResult> rows = find("features.md", "(?m)^\\| `(([\\w-]+)[^`]*)` \\|");
+        assertFalse(rows.isEmpty(), "the table has no rows");
+        for (MatchResult row : rows) {
             String full = row.group(1).replaceAll("[\\[\\]]", "");
             if (row.group(2).equals("stop")) { // it needs a list of words, and a family to remove them from
                 assertTrue(family(full + "; shape").startsWith("stop words=a,"), full);
@@ -54,12 +60,10 @@ class GuideTablesTest {
     }
 
     private static List<MatchResult> find(String guide, String regex) throws IOException {
-        List<MatchResult> found = Pattern.compile(regex)
+        return Pattern.compile(regex)
                 .matcher(Files.readString(GUIDES.resolve(guide)))
                 .results()
                 .toList();
-        assertFalse(found.isEmpty(), "no match of " + regex + " in " + guide);
-        return found;
     }
 
     private static List<String> words(Tokenizer tokenizer, String text) {

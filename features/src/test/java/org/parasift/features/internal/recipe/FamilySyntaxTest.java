@@ -2,6 +2,13 @@ package org.parasift.features.internal.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.parasift.features.internal.family.FeatureFamily;
@@ -17,6 +24,21 @@ class FamilySyntaxTest {
         assertThat(family(full).line()).isEqualTo(full);
         FeatureFamily least = family(syntax.usage().replaceAll(" \\[.*]", ""));
         assertThat(family(least.line())).isEqualTo(least);
+    }
+
+    @Test
+    void theGuideListsEveryFamilyExceptThoseOfTreeModels() throws IOException {
+        String guide = Files.readString(Path.of("../docs/guides/features.md"));
+        List<String> listed = Pattern.compile("(?m)^\\| `([^`]+)` \\|")
+                .matcher(guide)
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(FamilySyntax.values())
+                        .takeWhile(family -> family != FamilySyntax.MEANING)
+                        .map(FamilySyntax::usage)
+                        .toList());
     }
 
     private static FeatureFamily family(String line) {

@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.folder;
+package org.parasift.cli.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;

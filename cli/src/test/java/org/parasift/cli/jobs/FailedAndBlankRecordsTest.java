@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.run;
+package org.parasift.cli.jobs;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;

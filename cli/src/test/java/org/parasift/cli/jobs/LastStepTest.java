@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.recovery;
+package org.parasift.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

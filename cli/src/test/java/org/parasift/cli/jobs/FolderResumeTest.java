@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.folder;
+package org.parasift.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
