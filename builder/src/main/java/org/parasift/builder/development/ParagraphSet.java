@@ -50,7 +50,7 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
         Corpus all = read(folder.resolve(file));
         notices.add(ReadLog.of(all.warnings()));
         CorpusChecks.requireArticles(all);
-        CorpusChecks.requireLabels(all, NewsData.LABELS, "the built-in model", "");
+        CorpusChecks.requireLabels(all, NewsData.LABELS, "the built-in model");
         TrainingOverlap overlap = rows == Rows.UNLICENSED
                 ? TrainingOverlap.ofSkippedRows(all, models)
                 : TrainingOverlap.ofWholeFile(all, models);

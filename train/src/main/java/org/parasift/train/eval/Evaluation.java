@@ -99,7 +99,7 @@ public record Evaluation(
                     Problem.of("no rows to score", "labelled rows that are not marked unsure")
                             .see(Setting.LABEL_COLUMN));
         }
-        CorpusChecks.requireLabels(corpus, labels, "the model", "");
+        CorpusChecks.requireLabels(corpus, labels, "the model");
         List<String> leaked = TrainedOn.leaked(classifier, corpus);
         List<Prediction> predictions = Prediction.of(classifier, labels, TrainedOn.unseen(corpus, leaked));
         return ofLabels(labels, corpus, predictions, leaked, intervals)

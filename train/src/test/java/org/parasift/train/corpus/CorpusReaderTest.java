@@ -124,8 +124,8 @@ public class CorpusReaderTest {
                 Arguments.of(
                         "unknown columns",
                         "sort,words\na,b\n",
-                        ":1: no column 'text' (expected it among the columns sort, words; see CsvColumns.withText; for a table"
-                                + " without a header, give column numbers: CsvColumns.withText(\"2\") and CsvColumns.withLabel(\"1\"))"),
+                        ":1: no column 'text' (expected it among the columns sort, words; see CsvColumns.withText, or for a table"
+                                + " without a header, give column numbers: CsvColumns.USUAL.withText(\"2\").withLabel(\"1\"))"),
                 Arguments.of(
                         "column twice",
                         "label,text,text\na,b,c\n",

@@ -54,7 +54,7 @@ class OtherToolsTest {
         Corpus corpus = read("__label__a One\r\n\r\n__label__b __label__c Two\n", CsvColumns.USUAL);
         String message = "data:3: several labels for one text, '[\"b\", \"c\"]'";
         assertThatThrownBy(() -> CorpusChecks.trainable(corpus)).hasMessageStartingWith(message);
-        assertThatThrownBy(() -> CorpusChecks.requireLabels(corpus, List.of("a", "b"), "the model", ""))
+        assertThatThrownBy(() -> CorpusChecks.requireLabels(corpus, List.of("a", "b"), "the model"))
                 .hasMessageStartingWith(message);
     }
 

@@ -66,7 +66,7 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
 
     private static List<Example> labelled(Path file, int limit, Map<String, String> hashes) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
-        CorpusChecks.requireLabels(corpus, NewsData.LABELS, "the built-in model", "");
+        CorpusChecks.requireLabels(corpus, NewsData.LABELS, "the built-in model");
         hashes.putAll(corpus.sha256ByFile());
         Set<String> copies = Set.copyOf(TrainedOn.leaked(ParagraphClassifier.builtIn(), corpus));
         List<Example> rows = corpus.without(copies).counted();

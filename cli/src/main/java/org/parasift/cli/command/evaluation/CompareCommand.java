@@ -21,6 +21,7 @@ import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TopicText;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.CorpusChecks;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
                   parasift compare built-in new.psm fresh.csv
                   parasift compare old.psm new.psm - --json - < fresh.csv""")
 public final class CompareCommand extends BaseCommand {
-    private static final String OTHER_LABELS = "; both models must know every label in the data";
+    private static final Phrase OTHER_LABELS = Phrase.of("both models must know every label in the data");
 
     @Parameters(index = "0", paramLabel = "A.psm", description = "The first model: a file or 'built-in'.")
     private @Nullable Path a;

@@ -170,7 +170,7 @@ final class ColumnNumbers {
                 : Phrase.none();
         Phrase numbers = Phrase.of("for a table without a header, give column numbers: ")
                 .plus(Phrase.together(List.of(Phrase.of(Setting.TEXT_COLUMN, String.valueOf(text + 1)), label)));
-        return problem.withRemedy(Phrase.clauses("; ", problem.remedy(), numbers));
+        return problem.withRemedy(Phrase.clauses(", or ", problem.remedy(), numbers));
     }
 
     /** Returns whether rows have no separator, or only as punctuation, which divides each into another number of cells. */

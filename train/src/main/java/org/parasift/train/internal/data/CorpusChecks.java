@@ -23,6 +23,10 @@ import org.parasift.train.internal.wording.ReadLog;
 
 /** Checks that a corpus suits the work that it was read for. */
 public final class CorpusChecks {
+    /** The remedy for two labels that a cleaner does not know. */
+    public static final Phrase NAME_SPAM =
+            Phrase.of(Setting.DROP_LABEL).plus(" says which of two other labels is spam");
+
     private CorpusChecks() {}
 
     /** Returns the corpus, or throws {@link InputException} if it has fewer than two labels or a row with several. */
@@ -69,19 +73,22 @@ public final class CorpusChecks {
      * Checks that every label is among a model's {@code known} labels.
      *
      * @param model the model's name in the message
-     * @param consequence text to append to the message
+     *
      * @throws InputException if a row has an unknown label or several labels
      */
-    public static void requireLabels(Corpus corpus, Collection<String> known, String model, String consequence) {
+    public static void requireLabels(Corpus corpus, Collection<String> known, String model) {
+        requireLabels(corpus, known, model, Phrase.none());
+    }
+
+    /** Does the same with a remedy. */
+    public static void requireLabels(Corpus corpus, Collection<String> known, String model, Phrase remedy) {
         rejectSeveralLabels(corpus, known);
         Set<String> names = new HashSet<>(known);
         for (Example row : corpus.counted()) {
             if (!names.contains(row.label())) {
-                throw new InputException(
-                        corpus.fileOf(row),
-                        row.line(),
-                        "label " + quote(row.label()),
-                        "a label of " + model + ": " + String.join(", ", known) + consequence);
+                Problem unknown = Problem.of(
+                        "label " + quote(row.label()), "a label of " + model + ": " + String.join(", ", known));
+                throw invalid(corpus.fileOf(row), row.line(), unknown.withRemedy(remedy), JavaWording.FILES);
             }
         }
     }

@@ -99,7 +99,7 @@ public final class LabelFile {
                     "a new file, or one with the columns " + String.join(", ", COLUMNS));
         }
         Corpus corpus = CorpusReader.readCsv(path, CsvColumns.USUAL).spelledLike(LABELS);
-        CorpusChecks.requireLabels(corpus, LABELS, "this command", "");
+        CorpusChecks.requireLabels(corpus, LABELS, "this command");
         rows.putAll(Example.byArticle(corpus.examples()));
     }
 

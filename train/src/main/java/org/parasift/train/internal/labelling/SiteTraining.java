@@ -23,6 +23,9 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.adapt.LabellingOrder;
 import org.parasift.train.internal.adapt.LatestEffect;
 import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.route.LabellingRoute;
+import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 
 /** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */
@@ -142,8 +145,9 @@ final class SiteTraining implements AutoCloseable {
                     before.model(), sample().stream().map(ArticleContext::of).toList());
         }
         SiteAdapter site = adapter;
-        ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));
-        Optional<AdaptationEffect> heldOut = site.effect(after.model(), labelled, SEED);
+        LabellingRoute.Result adapted = Routes.labelling(site, labelled, SEED).train(Progress.NONE);
+        ParagraphClassifier after = ParagraphClassifier.of(adapted.model());
+        Optional<AdaptationEffect> heldOut = adapted.heldOut();
         Set<String> done = labelled.articles().stream().map(Article::id).collect(Collectors.toSet());
         Set<Integer> numbers = IntStream.range(0, articles.size())
                 .filter(article -> done.contains(articles.get(article).id()))

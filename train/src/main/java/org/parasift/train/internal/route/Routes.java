@@ -15,6 +15,7 @@ import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.adapt.SiteAdapter;
 import org.parasift.train.internal.data.ArticleLabels;
 import org.parasift.train.internal.data.ColumnFeatures;
 import org.parasift.train.internal.data.CorpusChecks;
@@ -144,8 +145,7 @@ public final class Routes {
         CorpusChecks.requireArticles(labelled);
         Model start = forParagraphs.get();
         Corpus spelled = labelled.spelledLike(start.labels());
-        CorpusChecks.requireLabels(
-                spelled, start.labels(), "the model", "; --drop-label says which of two other labels is spam");
+        CorpusChecks.requireLabels(spelled, start.labels(), "the model", CorpusChecks.NAME_SPAM);
         CleaningLabels own = CleaningLabels.of(start);
         // The labelling page writes the standard labels, which must not rename a model.
         CleaningLabels names = own.equals(CleaningLabels.STANDARD) ? CleaningLabels.of(base.model()) : own;
@@ -174,6 +174,11 @@ public final class Routes {
                 throw new InputException(source, 0, String.valueOf(e.getMessage()), e);
             }
         };
+    }
+
+    /** Returns the route of the labelling page, which passes the same adapter whenever the labels change. */
+    public static Route<LabellingRoute.Result> labelling(SiteAdapter site, Corpus labelled, long seed) {
+        return new LabellingRoute(site, labelled, seed);
     }
 
     /** Returns the route that trains a model for web pages on all of the data. */

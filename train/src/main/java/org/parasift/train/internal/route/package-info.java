@@ -7,7 +7,7 @@
  *   <li>{@code TopicRoute} corrects only the topic filter.
  *   <li>{@code MultiLabelRoute} trains with several labels per text.
  *   <li>{@code TribuoRoute} trains a model that stays in Tribuo's format.
- *   <li>{@code SiteRoute} adapts a model to a site.
+ *   <li>{@code SiteRoute} adapts a model to a site, and {@code LabellingRoute} does so for the labelling page.
  * </ul>
  *
  * <p>{@code Routes} also starts the training of a user's own topic, and of a model for web pages.

@@ -7,6 +7,7 @@ import org.parasift.classify.Model;
 import org.parasift.io.internal.job.JobContext;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -26,8 +27,10 @@ public final class UnknownLabels {
         boolean anyKnown = corpus.labels().stream().anyMatch(known::contains);
         if (!lenient || !anyKnown) {
             boolean isPair = CleaningLabels.applyTo(model) && corpus.labels().size() == 2;
-            String advice = (isPair ? "; --drop-label says which of two other labels is spam" : "")
-                    + (anyKnown ? "; --lenient skips such rows" : "");
+            Phrase advice = Phrase.clauses(
+                    "; ",
+                    isPair ? CorpusChecks.NAME_SPAM : Phrase.none(),
+                    anyKnown ? Phrase.of(Setting.LENIENT).plus(" skips such rows") : Phrase.none());
             CorpusChecks.requireLabels(corpus, labels, "the model", advice);
             return corpus;
         }

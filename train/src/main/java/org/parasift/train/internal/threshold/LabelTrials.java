@@ -27,7 +27,7 @@ public final class LabelTrials {
         Model model = classifier.model();
         String label = LabelSpelling.find("label", name, model.labels(), "");
         Corpus corpus = data.spelledLike(model.labels());
-        CorpusChecks.requireLabels(corpus, model.labels(), "the model", "");
+        CorpusChecks.requireLabels(corpus, model.labels(), "the model");
         TestRows test = TestRows.of(corpus, List.of(model));
         return new ThresholdTrial(
                 label,

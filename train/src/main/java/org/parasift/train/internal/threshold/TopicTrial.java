@@ -75,7 +75,7 @@ public final class TopicTrial {
      */
     public static TestRows articles(Corpus data, List<Model> models) {
         Corpus corpus = ArticleLabels.spelled(data);
-        CorpusChecks.requireLabels(corpus, LABELS, "whole articles", "");
+        CorpusChecks.requireLabels(corpus, LABELS, "whole articles");
         TestRows all = TestRows.of(corpus, models);
         List<Example> rows = Example.byArticle(all.rows()).values().stream()
                 .map(article -> article.stream()
