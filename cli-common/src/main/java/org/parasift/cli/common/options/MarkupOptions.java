@@ -36,7 +36,7 @@ public final class MarkupOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
-    /** Validates the options and reads any named markup model. The text model may itself {@linkplain ModelImpl#usesMarkup ask for markup}. */
+    /** Validates the options and reads any named markup model. The text model may itself ask for markup. */
     public MarkupChoice read(ModelOption textModel, Model model) {
         return read(textModel.isBuiltIn()
                 || ModelImpl.of(model).metadata().options().usesMarkup());
