@@ -23,8 +23,8 @@ def started(monkeypatch):
     # Each article counts as a 400th of the jar's real limit.
     limit = 32 << 20
 
-    def scaled(arguments, input_bytes):
-        return command(arguments, input_bytes=min(limit, input_bytes * limit // (400 * SIZE)))
+    def scaled(arguments, properties, input_bytes):
+        return command(arguments, properties, input_bytes=min(limit, input_bytes * limit // (400 * SIZE)))
 
     monkeypatch.setattr(_java, "command", scaled)
     monkeypatch.setattr(
