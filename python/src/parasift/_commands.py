@@ -30,14 +30,14 @@ class Output:
 
     def warn_about_skipped_texts(self) -> None:
         for message in _SKIPPED.findall(self.stderr):
-            warn(with_positions(message))
+            warn(message)
 
 
 def run(arguments: Sequence[str], stdin: bytes | Path = b"", *, quote_stdout: bool = False) -> Output:
     """Runs the program on the given input, or on the contents of a file."""
     size = stdin.stat().st_size if isinstance(stdin, Path) else len(stdin)
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
-        command = _java.command(_java.portable(arguments, Path(folder)), _java.FOR_PYTHON, input_bytes=size or None)
+        command = _java.command(_java.portable(arguments, Path(folder)), _java.FOR_TEXTS, input_bytes=size or None)
         return communicate(command, stdin, quote_stdout=quote_stdout)
 
 
@@ -60,10 +60,5 @@ def communicate(
     output = Output(stdout.decode(errors="replace"), _PROGRESS.sub("", stderr.decode(errors="replace")))
     if process.returncode != 0:
         log = output.stderr + output.stdout if quote_stdout else output.stderr or output.stdout
-        raise _java.failure(process.returncode, with_positions(log).strip())
+        raise _java.failure(process.returncode, log.strip())
     return output
-
-
-def with_positions(message: str, file: str = "standard input") -> str:
-    """Replaces line numbers of the training data, which count from 1, with positions in the caller's texts."""
-    return re.sub(re.escape(file) + r":(\d+)", lambda place: f"position {int(place[1]) - 1}", message)

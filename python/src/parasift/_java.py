@@ -19,8 +19,10 @@ _JVM_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 # The boot class loader opens a large jar 18 ms faster.
 _QUICK_START = ("-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Xbootclasspath/a:{_JAR}")
 _TUNED_BELOW = "-Dparasift.tunedBelow="
-# Makes messages name the arguments of this package instead of command-line options.
-FOR_PYTHON = ("-Dparasift.python=true",)
+# Messages name this package's arguments instead of options, and positions in the texts instead of line numbers.
+FOR_TEXTS = ("-Dparasift.wording=python-texts",)
+# Messages about a request name no position, because the process counts the requests of all calls.
+FOR_REQUESTS = ("-Dparasift.wording=python-requests",)
 
 
 def command(arguments: Sequence[str], properties: Sequence[str] = (), *, input_bytes: int | None = None) -> list[str]:

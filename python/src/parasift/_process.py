@@ -227,7 +227,7 @@ class _Jvm:
         with contextlib.ExitStack() as resources:
             resources.enter_context(self._startup_files)
             words = self._write_startup_files(arguments, files)
-            command = _java.command(words, _java.FOR_PYTHON, input_bytes=input_bytes)
+            command = _java.command(words, _java.FOR_REQUESTS, input_bytes=input_bytes)
             self.input_limit = _java.input_limit(command)
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))

@@ -109,8 +109,7 @@ def parse(answer: bytes) -> tuple[str, dict[str, Any]]:
     record = _DECODER.raw_decode(answer.decode(errors="surrogatepass"))[0]
     result = record["parasift"]
     if result["status"] != "ok":
-        # The line number counts all requests since the process started.
-        raise RecordError(re.sub(r"^(standard input|-):\d+: ", "", result["reason"]))
+        raise RecordError(result["reason"])
     return record["text"], result
 
 

@@ -143,13 +143,13 @@ def learn_templates(
         with corpus.open("wb") as file:
             file.writelines(_articles(texts, _columns.aligned(sites, texts), html))
         output = _commands.run(
-            ["templates", str(corpus), _WHOLE_TEXTS, "--lenient", f"--output={table}", *flags(options)]
+            ["templates", "-", "--from=jsonl", _WHOLE_TEXTS, "--lenient", f"--output={table}", *flags(options)], corpus
         )
         templates = Templates(table.read_bytes())
     for message in _WARNING.findall(output.stderr):
         expected = "HTML converted to text" in message or (sites is None and "without a site" in message)
         if not expected:
-            warn(_commands.with_positions(message, str(corpus)))
+            warn(message)
     return templates
 
 
@@ -202,7 +202,7 @@ def train_topic(
         ["train-topic", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles)
     )
     result.warn_about_skipped_texts()
-    return TrainedTopic(path, result.summary.replace(" (-, label on-topic)", ""))
+    return TrainedTopic(path, result.summary)
 
 
 def _on_topic_class(targets: _labels.Targets, topic: str | None) -> int:

@@ -23,6 +23,7 @@ import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Wording;
 import org.parasift.io.internal.record.DataReader;
@@ -127,7 +128,7 @@ public final class TemplateFile {
                 Template template = row.parse(keys);
                 templates.add(template);
                 for (String doubt : row.doubts(template)) {
-                    doubts.add(doubt, name + ":" + record.line());
+                    doubts.add(doubt, Phrase.line(name, record.line()));
                 }
             }
             doubts.lines().forEach(warnings);

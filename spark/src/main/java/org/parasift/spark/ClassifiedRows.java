@@ -1,6 +1,7 @@
 package org.parasift.spark;
 
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.util.CollectionAccumulator;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.problem.Problem;
 
 /** Produces one output row per record of a task, and submits the task's report after the last one. */
 final class ClassifiedRows {
@@ -41,9 +43,9 @@ final class ClassifiedRows {
         report.records++;
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] results;
-        String wrong = switch (document) {
+        Optional<Problem> wrong = switch (document) {
             case InputDocument.Text text -> unpairedSurrogate(text.article().text());
-            case InputDocument.Failed failure -> failure.reason();
+            case InputDocument.Failed failure -> Optional.of(failure.problem());
         };
         if (document instanceof InputDocument.Text text && wrong.isEmpty()) {
             values[1] = text.article().paragraphs().isEmpty()
@@ -52,8 +54,8 @@ final class ClassifiedRows {
             results = classifier.classify(text, report.outcomes::count);
             report.sites.add(text.templateSiteSupplier(), templateSites);
         } else {
-            report.fail(wrong);
-            results = RowClassifier.failed(wrong);
+            report.fail(wrong.orElseThrow());
+            results = RowClassifier.failed(wrong.orElseThrow().toString());
         }
         values[0] = document.ownId();
         System.arraycopy(others, 0, values, 2, others.length);
@@ -61,13 +63,14 @@ final class ClassifiedRows {
         return RowFactory.create(values);
     }
 
-    /** Describes an unpaired surrogate, which Spark's UTF-8 columns cannot hold, or returns an empty string. */
-    private static String unpairedSurrogate(String text) {
+    /** Describes an unpaired surrogate, which Spark's UTF-8 columns cannot hold. */
+    private static Optional<Problem> unpairedSurrogate(String text) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (text.codePointAt(i) >= Character.MIN_SURROGATE && text.codePointAt(i) <= Character.MAX_SURROGATE) {
-                return "half of a surrogate pair at char " + i + " (expected text that UTF-8 can hold)";
+                return Optional.of(Problem.of("half of a surrogate pair", "text that UTF-8 can hold")
+                        .withDetail(" at char " + i));
             }
         }
-        return "";
+        return Optional.empty();
     }
 }

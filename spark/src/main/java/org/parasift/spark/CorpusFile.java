@@ -28,6 +28,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.stream.Notices;
 
@@ -113,7 +114,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             } else if (status.isDirectory()) {
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
-                notices.skip("an empty Word file", name);
+                notices.skip("an empty Word file", Phrase.of(name));
             } else if (InputDocuments.mayHoldRecords(status.getPath().getName())
                     || FolderFiles.isRtf(name, () -> system.open(status.getPath()))) {
                 found.add(of(status, input));

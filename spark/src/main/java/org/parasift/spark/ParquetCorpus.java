@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.hadoop.fs.Path;
@@ -50,7 +51,7 @@ final class ParquetCorpus {
     /** The columns of each file. */
     private final Map<String, StructType> own = new HashMap<>();
     /** The error of each file that is wholly or partly unreadable. */
-    private final Map<String, String> damaged = new ConcurrentHashMap<>();
+    private final Map<String, Problem> damaged = new ConcurrentHashMap<>();
 
     private final StructType columns;
     private final Notices notices = new Notices();
@@ -80,7 +81,7 @@ final class ParquetCorpus {
                         .collect();
             }
             ParquetFooter footer = footers.get(i % FOOTERS_PER_JOB);
-            if (!footer.wrong().isEmpty()) {
+            if (footer.wrong() != null) {
                 damaged.put(footer.file(), footer.wrong());
                 continue;
             }
@@ -92,14 +93,16 @@ final class ParquetCorpus {
                                 : known.with(footer));
                 own.put(files.get(i), kind.columns());
             } catch (Exception e) { // Scala does not declare what it throws
-                damaged.put(footer.file(), footer.file() + ": Spark cannot read its columns (" + e.getMessage() + ")");
+                damaged.put(
+                        footer.file(),
+                        Problem.of("Spark cannot read its columns").withDetail(" (" + e.getMessage() + ")"));
             }
         }
         if (own.isEmpty()) {
             throw new InvalidInputException(
                     files.getFirst(),
                     0,
-                    damaged.getOrDefault(files.getFirst(), "").replace(files.getFirst() + ": ", ""),
+                    Objects.requireNonNull(damaged.get(files.getFirst())).toString(),
                     "at least one readable file");
         }
         this.columns = folders.with(ParquetColumns.of(List.copyOf(kinds.values())));
@@ -143,7 +146,10 @@ final class ParquetCorpus {
                 if (whole == all) {
                     throw e; // readable now, so the failure was transient
                 }
-                damaged.put(file, file + ": a damaged Parquet file (" + whole + " of " + all + " rows can be read)");
+                damaged.put(
+                        file,
+                        Problem.of("a damaged Parquet file")
+                                .withDetail(" (" + whole + " of " + all + " rows can be read)"));
             }
         }
     }
@@ -180,7 +186,8 @@ final class ParquetCorpus {
             List<Row> rows = Slice.filesOf(slices)
                     .filter(damaged::containsKey)
                     .map(file -> new InputDocument.Failed(
-                            ParquetRows.idOf(folders.below(file)), Problem.of(damaged.getOrDefault(file, ""))))
+                            ParquetRows.idOf(folders.below(file)),
+                            Objects.requireNonNull(damaged.get(file)).at(file)))
                     .map(failure -> failed.row(failure, others))
                     .toList();
             reports.add(failed.report);

@@ -25,6 +25,8 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnot
 import org.apache.parquet.schema.LogicalTypeAnnotation.UnknownLogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
 
 /**
  * The metadata in a Parquet file's footer.
@@ -34,7 +36,7 @@ import org.apache.parquet.schema.Type;
  * @param values the number of non-null values in each column
  * @param large the columns with integers that a {@code double} may not represent
  * @param nanos the columns of nanosecond timestamps, and whether each is in UTC
- * @param wrong the error if the file is unreadable, or an empty string
+ * @param wrong why the file is unreadable, or null
  */
 @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
 record ParquetFooter(
@@ -43,7 +45,7 @@ record ParquetFooter(
         ArrayList<Long> values,
         TreeSet<String> large,
         TreeMap<String, Boolean> nanos,
-        String wrong)
+        @Nullable Problem wrong)
         implements Serializable {
     /** A {@code double} represents all integers up to this value. */
     private static final long LARGE = 1L << 53;
@@ -62,8 +64,9 @@ record ParquetFooter(
                     if (!isInstalled(column.getCodec(), configuration)) {
                         return failed(
                                 file,
-                                "compressed with " + column.getCodec()
-                                        + ", for which Spark has no codec (expected Snappy, gzip, zstd or LZ4)");
+                                Problem.of(
+                                        "compressed with " + column.getCodec() + ", for which Spark has no codec",
+                                        "Snappy, gzip, zstd or LZ4"));
                     }
                     String name = column.getPath().toArray()[0];
                     int field = schema.getFieldIndex(name);
@@ -84,7 +87,7 @@ record ParquetFooter(
             }
             String types = schema + about.getKeyValueMetaData().getOrDefault(TYPES_OF_SPARK, "");
             UUID columns = UUID.nameUUIDFromBytes(types.getBytes(StandardCharsets.UTF_8));
-            return new ParquetFooter(file, columns.toString(), values, large, nanos, "");
+            return new ParquetFooter(file, columns.toString(), values, large, nanos, null);
         }
     }
 
@@ -99,11 +102,11 @@ record ParquetFooter(
 
     /** Creates the footer of an unreadable file. */
     static ParquetFooter damaged(String file, Exception reason) {
-        return failed(file, "an incomplete Parquet file (" + reason.getMessage() + ")");
+        return failed(file, Problem.of("an incomplete Parquet file").withDetail(" (" + reason.getMessage() + ")"));
     }
 
-    private static ParquetFooter failed(String file, String reason) {
-        return new ParquetFooter(file, "", new ArrayList<>(), new TreeSet<>(), new TreeMap<>(), file + ": " + reason);
+    private static ParquetFooter failed(String file, Problem problem) {
+        return new ParquetFooter(file, "", new ArrayList<>(), new TreeSet<>(), new TreeMap<>(), problem);
     }
 
     private static boolean isInstalled(CompressionCodecName codec, Configuration configuration) {

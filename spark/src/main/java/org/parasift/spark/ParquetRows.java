@@ -38,6 +38,7 @@ import org.parasift.io.internal.field.WrittenText;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.io.internal.stream.Notices;
@@ -240,7 +241,7 @@ final class ParquetRows implements Serializable {
             Row row, WrittenText texts, FieldMarkup markup, NestedText nested, FieldBinding binding, IdQualifier ids) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
-        String where = file + ":" + line;
+        Phrase where = Phrase.line(file, line);
         int column = isNested ? text : binding.text(cells(row));
         Optional<Problem> response = binding.error(column, cells(row));
         NestedText.Found found;

@@ -3,7 +3,7 @@ package org.parasift.spark;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.TreeMap;
-import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.template.SiteMatches;
 
@@ -28,10 +28,10 @@ final class TaskReport implements Serializable {
     long replaced;
 
     /** Marks the last record as failed. */
-    void fail(String reason) {
-        failed.merge(IoMessages.cause(reason), 1L, Long::sum);
+    void fail(Problem problem) {
+        failed.merge(problem.summary(), 1L, Long::sum);
         if (reasons.size() < REASONS) {
-            reasons.add(reason);
+            reasons.add(problem.toString());
         }
     }
 

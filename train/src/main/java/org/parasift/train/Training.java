@@ -91,7 +91,7 @@ public final class Training {
                 data,
                 Stream.concat(
                                 ReadLog.of(data.corpus().warnings()).problems().stream(),
-                                CorpusChecks.suggestionWarning(data.corpus()).map(Problem::of).stream())
+                                CorpusChecks.suggestionWarning(data.corpus()).stream())
                         .toList());
     }
 

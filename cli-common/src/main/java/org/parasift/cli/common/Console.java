@@ -60,8 +60,11 @@ public final class Console implements JobContext {
     private final RecordCounts counts = new RecordCounts();
 
     /** The Python package sets this property, except when it runs the command line for a user. */
-    private final Wording wording =
-            Boolean.getBoolean("parasift.python") ? new PythonWording() : CommandLineWording.OPTIONS;
+    private final Wording wording = switch (System.getProperty("parasift.wording", "")) {
+        case "python-texts" -> PythonWording.TEXTS;
+        case "python-requests" -> PythonWording.REQUESTS;
+        default -> CommandLineWording.OPTIONS;
+    };
 
     private @Nullable OutputFiles files;
     private List<String> inputs = List.of();

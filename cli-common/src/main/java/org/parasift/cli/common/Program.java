@@ -188,7 +188,7 @@ public final class Program {
             case ParameterException wrong -> usage(wrong);
             case ModelFormatException _, NoModelException _, EncoderException _ -> complain(e, ExitCode.UNUSABLE_MODEL);
             case AdviceException refusal -> {
-                complain(e, ExitCode.BAD_INPUT);
+                console.complain(refusal.problem());
                 console.say(refusal.advice());
                 yield ExitCode.BAD_INPUT;
             }

@@ -21,7 +21,6 @@ import org.parasift.cli.Run;
 import org.parasift.cli.common.ShellWords;
 import org.parasift.cli.testing.FolderState;
 import org.parasift.cli.testing.Samples;
-import org.parasift.io.internal.cleaning.InPlaceLog;
 
 /** Every run in place leaves a log that undoes it, and no later run replaces that log. */
 @DisabledOnOs(OS.WINDOWS)
@@ -130,12 +129,6 @@ class InPlaceLogTest {
         Path log = root.resolve("Ghana's deal.txt.parasift.removed");
         String expected = ShellWords.line(List.of("restore", "" + file, "-o", "" + file, "--removed", "" + log));
         assertThat(Run.in(root, "", "clean", file, "-o", file).err()).endsWith(expected + "\n");
-    }
-
-    @Test
-    void aNameThatLooksLikeAnOptionGetsAFolder() {
-        assertThat(new InPlaceLog(Path.of("-a.txt"), Path.of("@log")).restoreArguments())
-                .containsExactly("restore", "./-a.txt", "-o", "./-a.txt", "--removed", "./@log");
     }
 
     @Test

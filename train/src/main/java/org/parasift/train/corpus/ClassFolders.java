@@ -66,7 +66,7 @@ final class ClassFolders {
         for (Path entry : list(folder, 1, notices)) {
             String label = entry.getFileName().toString();
             if (!Files.isDirectory(entry)) {
-                notices.skip("a file outside the class folders", entry.toString());
+                notices.skip("a file outside the class folders", Phrase.of(entry.toString()));
             } else if (SPLIT.matcher(label).matches() && matches(entry)) {
                 throw new InputException(
                         folder.toString(),
@@ -98,7 +98,7 @@ final class ClassFolders {
             String name = COMPRESSED.matcher(file.getFileName().toString()).replaceFirst("");
             if (!Files.isRegularFile(file)
                     || (EXTENSION.matcher(name).matches() && !TEXT.matcher(name).matches())) {
-                notices.skip("not a text file", file.toString());
+                notices.skip("not a text file", Phrase.of(file.toString()));
                 continue;
             }
             try {
@@ -107,7 +107,7 @@ final class ClassFolders {
                 if (!options.lenient() || options.strict()) {
                     throw InputException.in(file.toString(), e);
                 }
-                notices.skipUnreadable(e.problem(), file.toString());
+                notices.skipUnreadable(e.problem(), Phrase.of(file.toString()));
             } catch (IOException e) {
                 throw e instanceof FileSystemException
                         ? e
@@ -134,7 +134,8 @@ final class ClassFolders {
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {
-            notices.skip("a blank text", Phrase.of(Setting.STRICT).plus(" refuses such files"), file.toString());
+            notices.skip(
+                    "a blank text", Phrase.of(Setting.STRICT).plus(" refuses such files"), Phrase.of(file.toString()));
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
             Example.Metadata origin =
@@ -157,7 +158,7 @@ final class ClassFolders {
                 if (isHidden(relative)
                         || FolderFiles.isRemovalLog(name)
                         || (IGNORED_FILE.matcher(name).matches() && !Files.isDirectory(entry))) {
-                    notices.skip("a hidden, system or documentation file", entry.toString());
+                    notices.skip("a hidden, system or documentation file", Phrase.of(entry.toString()));
                 } else {
                     entries.add(entry);
                 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.text.Article;
 import org.parasift.train.internal.wording.ReadLog;
@@ -109,11 +110,12 @@ public record Corpus(
     }
 
     /** Returns {@code FILE:LINE}, or the path of a text that is a file of its own. */
-    String placeOf(Example row) {
+    Phrase placeOf(Example row) {
         if (row.line() > 0) {
-            return fileOf(row) + ":" + row.line();
+            return Phrase.line(fileOf(row), row.line());
         }
-        return row.metadata().id().isEmpty() ? fileOf(row) : row.metadata().id();
+        return Phrase.of(
+                row.metadata().id().isEmpty() ? fileOf(row) : row.metadata().id());
     }
 
     /** {@return the site of each article by its ID, or an empty string if it has none} */

@@ -19,7 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -40,7 +43,7 @@ import org.parasift.train.internal.wording.JavaWording;
  * {@code labels.csv} with one row per paragraph. All methods throw {@link InputException} for invalid data.
  */
 public final class CorpusReader {
-    private static final String TO_LABEL = "to label them, run 'parasift label FOLDER -o labelled.csv'";
+    private static final Phrase TO_LABEL = Phrase.of("to label them, run ").plus(Setting.FOLDER_LABELLING);
 
     private final CorpusOptions options;
     private final LabelledRows.Kind kind;
@@ -243,9 +246,12 @@ public final class CorpusReader {
                     && !first.label().equals(row.label())
                     && first.metadata().columns().equals(row.metadata().columns())) {
                 String labels = quote(row.label()) + " but " + quote(first.label());
-                String place = row.line() > 0
-                        ? file + ":" + row.line() + " (" + labels + " in line " + first.line() + ")"
-                        : file + " (" + labels + " for " + quote(row.text()) + ")";
+                Phrase place = row.line() > 0
+                        ? Phrase.line(file, row.line())
+                                .plus(" (" + labels + " in ")
+                                .plus(Phrase.line(file, first.line()))
+                                .plus(")")
+                        : Phrase.of(file + " (" + labels + " for " + quote(row.text()) + ")");
                 notices.add("conflicting labels for the same text; all are used", place);
             }
         }
@@ -275,8 +281,9 @@ public final class CorpusReader {
         String labels = file.toString();
         if (Files.notExists(file)) {
             String likely = Suggestion.question(Suggestion.of(file)).strip();
-            String advice = likely.isEmpty() ? TO_LABEL : likely;
-            throw new InputException(labels, 0, "no such file", "the labels of the articles; " + advice);
+            Problem missing = Problem.of("no such file", "the labels of the articles")
+                    .withRemedy(likely.isEmpty() ? TO_LABEL : Phrase.of(likely));
+            throw InputException.in(labels, new MalformedDataException(0, missing));
         }
         LabelledRows table = rows(labels, DataFile.open(file), LabelledRows.Kind.LABELS_ONLY);
         if (!table.inArticles) {
@@ -313,11 +320,9 @@ public final class CorpusReader {
             articles.put(id, article);
         }
         if (articles.isEmpty()) {
-            throw new InputException(
-                    folder.toString(),
-                    0,
-                    "a folder without articles",
-                    "*.txt and labels.csv, or one subfolder per label; " + TO_LABEL);
+            Problem empty = Problem.of("a folder without articles", "*.txt and labels.csv, or one subfolder per label")
+                    .withRemedy(TO_LABEL);
+            throw InputException.in(folder.toString(), new MalformedDataException(0, empty));
         }
         return articles;
     }

@@ -37,7 +37,7 @@ public final class InputException extends RuntimeException {
      * @param problem the message without the file and line
      */
     public InputException(String file, long line, String problem) {
-        this(file, line, problem, (Throwable) null);
+        this(file, line, problem, new MalformedDataException(line, problem).in(file));
     }
 
     /**

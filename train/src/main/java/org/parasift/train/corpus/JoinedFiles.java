@@ -121,8 +121,10 @@ final class JoinedFiles {
                 Map.Entry<String, Example> later = byLabel.entrySet().iterator().next();
                 notices.add(
                         "a later file has another label for the same text, which replaces this one",
-                        corpus.placeOf(row) + " (" + quote(labelOf.apply(i)) + ", but " + quote(later.getKey()) + " in "
-                                + corpus.placeOf(later.getValue()) + ")");
+                        corpus.placeOf(row)
+                                .plus(" (" + quote(labelOf.apply(i)) + ", but " + quote(later.getKey()) + " in ")
+                                .plus(corpus.placeOf(later.getValue()))
+                                .plus(")"));
                 overruled.add(i);
             } else if (!corpus.fileOf(agreeing).equals(corpus.fileOf(row))) {
                 notices.add("a later file repeats this text and label; both rows are used", corpus.placeOf(row));

@@ -97,7 +97,7 @@ final class LabelColumn {
             String reading = isMultiLabel
                     ? "the labels with at least " + LabelScores.THRESHOLD
                     : "the label with the highest one";
-            notices.add("a dictionary of fractional scores, read as " + reading, file + ":" + line);
+            notices.add("a dictionary of fractional scores, read as " + reading, Phrase.line(file, line));
         }
         return isMultiLabel && !scores.isUnknown()
                 ? labels.stream().map(JsonObject::quote).toList().toString()

@@ -302,7 +302,7 @@ final class LabelledRows {
             if (article.hasGaps()) {
                 notices.add(
                         "an article lacks some paragraph numbers, so its other rows are read as neighbours",
-                        file + ":" + article.records().getFirst().line());
+                        Phrase.line(file, article.records().getFirst().line()));
             }
             int paragraph = 0;
             for (DataRecord record : article.records()) {

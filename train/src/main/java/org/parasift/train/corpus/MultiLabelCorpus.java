@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -248,7 +249,7 @@ public final class MultiLabelCorpus {
         return labelSets.stream().mapMulti(Iterable::forEach);
     }
 
-    private String place(Example row) {
+    private Phrase place(Example row) {
         return texts.placeOf(row);
     }
 

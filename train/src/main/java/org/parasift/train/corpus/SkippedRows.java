@@ -14,7 +14,7 @@ record SkippedRows(String file, CorpusOptions options, Notices notices) {
         if (!options.lenient() || options.strict()) {
             throw wrong;
         }
-        notices.skipUnreadable(wrong.problem(), file + ":" + wrong.line());
+        notices.skipUnreadable(wrong.problem(), Phrase.line(file, wrong.line()));
     }
 
     /** Handles a record without a text or label, which only strict reading refuses. Returns false. */
@@ -24,7 +24,7 @@ record SkippedRows(String file, CorpusOptions options, Notices notices) {
                     record.line(), Problem.of(what, expected).withRemedy(hint));
         }
         Phrase remedy = Phrase.clauses(", ", hint, Phrase.of(Setting.STRICT).plus(" refuses such rows"));
-        notices.skip(what, remedy, file + ":" + record.line());
+        notices.skip(what, remedy, Phrase.line(file, record.line()));
         return false;
     }
 }

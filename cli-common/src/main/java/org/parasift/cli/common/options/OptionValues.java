@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.Destination;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Charsets;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -87,12 +88,11 @@ public final class OptionValues {
         public String convert(String value) {
             return Charsets.ofLabel(value)
                     .map(Charset::name)
-                    .orElseThrow(
-                            () -> new TypeConversionException(
-                                    Charsets.whyUnavailable(value)
-                                            .orElse(
-                                                    "'" + value
-                                                            + "' is not a charset (expected a name such as utf-8, windows-1252 or shift_jis)")));
+                    .orElseThrow(() -> new TypeConversionException(Charsets.whyUnavailable(value)
+                            .orElseGet(() -> Problem.of(
+                                    "'" + value + "' is not a charset",
+                                    "a name such as utf-8, windows-1252 or shift_jis"))
+                            .toString()));
         }
     }
 

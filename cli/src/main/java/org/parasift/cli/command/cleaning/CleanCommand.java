@@ -110,7 +110,7 @@ public final class CleanCommand extends ArticleCommand {
         load();
         Optional<String> cleaningRefusal = checkModel(classifier.model());
         CleanJob job = new CleanJob(input, outputs, guard, rules(), options.settings(resume));
-        Optional<String> refusal = job.refusal();
+        Optional<String> refusal = job.refusal().map(problem -> problem.in(console.wording()));
         check(refusal.isEmpty(), refusal.orElse(""));
         try {
             if (job.endIfReplaced()) {
@@ -186,7 +186,7 @@ public final class CleanCommand extends ArticleCommand {
             console.complain(log.file() + " has the removed text; move or delete it before you share the folder");
         }
         List<String> words = new ArrayList<>(Launcher.current().words());
-        words.addAll(log.restoreArguments());
+        words.addAll(RestoreCommand.undoing(log));
         console.say("to undo   " + ShellWords.line(words));
     }
 

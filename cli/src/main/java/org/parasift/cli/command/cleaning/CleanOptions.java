@@ -24,7 +24,9 @@ final class CleanOptions {
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             preprocessor = MarkdownOption.NotAFormat.class,
-            description = "text, csv, tsv, jsonl or json (default: from the suffix of -o; otherwise like the input).")
+            description =
+                    "text, csv, tsv, jsonl or json (default: from the suffix of -o). Without either, CSV, TSV and JSON"
+                            + " keep their format, Excel and Parquet become csv, and other input becomes text.")
     OutputFormat to = OutputFormat.TEXT;
 
     @Mixin

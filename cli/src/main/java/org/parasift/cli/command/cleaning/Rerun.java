@@ -36,7 +36,7 @@ final class Rerun {
         boolean tooLong = line.length() > MAX_LENGTH;
         String restore = inPlace == null
                 ? ""
-                : ShellWords.line(Stream.concat(launcher.stream(), inPlace.restoreArguments().stream())
+                : ShellWords.line(Stream.concat(launcher.stream(), RestoreCommand.undoing(inPlace).stream())
                                 .toList()) + " && ";
         String caveat = "";
         if (tooLong) {

@@ -12,6 +12,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.common.ExitCode;
 import org.parasift.cli.common.options.OptionValues;
+import org.parasift.io.internal.cleaning.InPlaceLog;
 import org.parasift.io.internal.cleaning.RestoreJob;
 import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.stream.AtomicFile;
@@ -58,6 +59,19 @@ public final class RestoreCommand extends BaseCommand {
             paramLabel = "FOLDER",
             description = "Restore the files of a cleaned folder into FOLDER (default: concatenate them).")
     private @Nullable Path folder;
+
+    /** Returns the arguments that undo a run in place. */
+    static List<String> undoing(InPlaceLog log) {
+        String target = argument(log.target());
+        String option = Files.isDirectory(log.target()) ? "--out-dir" : "-o";
+        return List.of("restore", target, option, target, "--removed", argument(log.file()));
+    }
+
+    /** Keeps a path from being taken for an option or a file of arguments. */
+    private static String argument(Path path) {
+        String name = path.toString();
+        return name.isEmpty() || name.startsWith("-") || name.startsWith("@") ? "./" + name : name;
+    }
 
     @Override
     protected void run() throws IOException {

@@ -91,7 +91,7 @@ record SummaryTally(
         }
         console.say("read      " + summary.read() + resumeNote);
         summary.keptTopics().ifPresent(counts -> console.say("topic     of the kept articles: " + counts));
-        summary.topicAdvice()
+        summary.topicAdvice(console.wording())
                 .ifPresent(advice -> console.say("          to drop the doubtful ones, relevant or not, " + advice));
         if (!summary.isEmpty()) {
             console.say("removed   " + summary.removed());

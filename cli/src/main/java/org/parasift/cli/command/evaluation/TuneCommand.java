@@ -36,6 +36,8 @@ import org.parasift.cli.output.ModelOutput;
 import org.parasift.cli.output.TuningText;
 import org.parasift.io.internal.labels.LabelSpelling;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.eval.RemovalNames;
@@ -285,7 +287,10 @@ public final class TuneCommand extends BaseCommand {
         if (writer.isEmpty()) {
             wrote = report.tuned().isEmpty()
                     ? "nothing"
-                    : "nothing; -o with --anyway saves these thresholds without a guarantee";
+                    : Phrase.of("nothing; ")
+                            .plus(Phrase.clauses(" with ", Phrase.of(Setting.OUTPUT_FILE), Phrase.of(Setting.ANYWAY)))
+                            .plus(" saves these thresholds without a guarantee")
+                            .text(console.wording());
         } else if (output != null) {
             writer.get().write(output);
             wrote = output.toString();

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -71,8 +72,8 @@ final class WorstMistakes {
                 + NumberFormats.grouped(all.size()) + "), with the model's probabilities\n");
         all.stream()
                 .limit(shown)
-                .forEach(one -> text.append(
-                        RowPlace.of(corpus, one.row) + ": " + one.problem + "\n    " + RowPlace.text(one.row) + "\n"));
+                .forEach(one -> text.append(RowPlace.of(corpus, one.row).text(CommandLineWording.OPTIONS) + ": "
+                        + one.problem + "\n    " + RowPlace.text(one.row) + "\n"));
         return text.toString();
     }
 }

@@ -131,7 +131,7 @@ public final class AdaptCommand extends BaseCommand {
                 + NumberFormats.grouped(effect.paragraphs()) + "\n";
     }
 
-    private static String describe(AdaptedModel.Comparison comparison, CleaningLabels names) {
+    private String describe(AdaptedModel.Comparison comparison, CleaningLabels names) {
         StringBuilder text = new StringBuilder();
         List<String> known = comparison.trainedOn();
         comparison
@@ -147,8 +147,8 @@ public final class AdaptCommand extends BaseCommand {
         comparison.followed().ifPresent(followed -> {
             text.append("labels    " + followed.counts() + "\n");
             followed.missed()
-                    .forEach(group ->
-                            text.append("missed    " + group.problem() + "\n          " + group.advice() + "\n"));
+                    .forEach(group -> text.append("missed    " + group.problem() + "\n          "
+                            + group.advice().text(console.wording()) + "\n"));
         });
         return text.toString();
     }

@@ -228,6 +228,6 @@ public final class DataOptions extends ReadingOptions {
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
         ReadLog log = ReadLog.of(corpus.warnings());
         console.tell(log.problems(), log.skipped(), corpus.replaced());
-        CorpusChecks.suggestionWarning(corpus).ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
+        CorpusChecks.suggestionWarning(corpus).ifPresent(warning -> console.complain(warning.at(corpus.name())));
     }
 }

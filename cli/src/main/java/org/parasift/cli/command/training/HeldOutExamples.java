@@ -18,7 +18,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.report.Wording;
+import org.parasift.train.internal.report.FeatureDescriptions;
 
 /**
  * Shows a few cross-validated predictions, each with the reasons of the model that made it. They are selected by their position
@@ -93,7 +93,7 @@ final class HeldOutExamples {
             return scoring.removalReasons(List.of(new ArticleScoring.Dropped(why.verdict(), OptionalInt.empty())));
         }
         withSign(why.reasons(), why.label().equals(row.label()) ? 1 : -1)
-                .forEach(reason -> reasons.add(Wording.of(reason)));
+                .forEach(reason -> reasons.add(FeatureDescriptions.of(reason)));
         return List.copyOf(reasons);
     }
 

@@ -21,10 +21,11 @@ final class OwnTopicText {
     private OwnTopicText() {}
 
     /** Returns the summary; {@code recallGiven} says whether the user chose the recall. */
-    static String of(String source, OwnTopicModel result, boolean recallGiven, Wording wording) {
+    static String of(List<String> source, OwnTopicModel result, boolean recallGiven, Wording wording) {
         TopicModel filter = NewsModel.topicOf(result.model()).orElseThrow();
         OperatingPoint selected = result.selected();
-        StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
+        StringBuilder text = new StringBuilder("topic     " + filter.name()
+                + (source.isEmpty() ? "" : " (" + String.join(", ", source) + ")") + "\n"
                 + "languages " + languages(filter) + "\n"
                 + "held out  5 folds; near-duplicate articles stay together\n\n"
                 + "on-topic articles kept      " + fraction(result.onTopic() - selected.lost(), result.onTopic())

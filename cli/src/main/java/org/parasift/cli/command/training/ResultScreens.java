@@ -109,7 +109,9 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording 
         screen.detail("left out", leftOut(run));
         FollowedLabels.of(run).ifPresent(followed -> {
             screen.detail("labels", List.of(followed.counts()));
-            followed.missed().forEach(group -> screen.detail("missed", List.of(group.problem(), group.advice())));
+            followed.missed()
+                    .forEach(group -> screen.detail(
+                            "missed", List.of(group.problem(), group.advice().text(wording))));
         });
         screen.setting("trainer", TrainerName.of(model.manifest()));
     }
@@ -165,10 +167,12 @@ record ResultScreens(EncoderTraining encoder, HeldOutExamples examples, Wording 
         return scores.isEmpty() ? List.of() : List.of(f1Of + " F1: " + scores);
     }
 
-    private static List<String> leftOut(Outcome.FineTuning run) {
+    private List<String> leftOut(Outcome.FineTuning run) {
         List<String> lines =
                 new ArrayList<>(TrainingText.leftOut(run.model()).stream().toList());
-        run.leftOut().stream().limit(QUOTED_ROWS).forEach(row -> lines.add(RowPlace.quote(run.corpus(), row)));
+        run.leftOut().stream()
+                .limit(QUOTED_ROWS)
+                .forEach(row -> lines.add(RowPlace.quote(run.corpus(), row).text(wording)));
         return lines;
     }
 

@@ -115,13 +115,15 @@ public final class TrainTopicCommand extends BaseCommand {
         String stem = String.valueOf(output.getFileName()).replaceFirst("\\.psm$", "");
         String name = topic != null ? topic : OptionValues.isDash(output) || stem.equals("topic") ? "your topic" : stem;
         List<TopicExample> examples = new ArrayList<>();
-        String source = data;
+        List<String> source = new ArrayList<>(data.equals("-") ? List.of() : List.of(data));
         if (other == null) {
             Corpus corpus = CorpusChecks.trainable(columns.read(console, Path.of(data)));
             String label = onTopicLabel(corpus, name);
             name = topic == null && TopicExample.namesTopic(label) ? label : name;
             examples.addAll(TopicExample.of(corpus, label));
-            source += ", label " + label;
+            if (!source.isEmpty() || !label.equals("on-topic")) {
+                source.add("label " + label);
+            }
         } else {
             read(data, true, examples);
             read(other, false, examples);

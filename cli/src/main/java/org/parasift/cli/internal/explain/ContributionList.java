@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.classify.Reason;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.internal.report.Wording;
+import org.parasift.train.internal.report.FeatureDescriptions;
 
 /**
  * Formats the contributions to a score.
@@ -20,7 +20,7 @@ public record ContributionList(int limit, boolean hasNames) {
                 .takeWhile(ContributionList::isNotable)
                 .count();
         for (Reason reason : sorted.subList(0, shown)) {
-            String words = Wording.of(reason);
+            String words = FeatureDescriptions.of(reason);
             String name = !hasNames || words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
             text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
         }
@@ -37,7 +37,7 @@ public record ContributionList(int limit, boolean hasNames) {
         String line = "";
         for (Reason reason : sorted) {
             String longer = (line.isEmpty() ? label + " score: " : line + ", ") + Figures.signed(reason.contribution())
-                    + " " + Wording.of(reason);
+                    + " " + FeatureDescriptions.of(reason);
             if (longer.length() > width || !isNotable(reason)) {
                 break;
             }

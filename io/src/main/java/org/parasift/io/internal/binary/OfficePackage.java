@@ -10,6 +10,8 @@ import java.util.Map;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** The ZIP container of an Excel or Word file (ECMA-376, part 2). Parts are named in lower case. */
 public final class OfficePackage implements Closeable {
@@ -27,7 +29,7 @@ public final class OfficePackage implements Closeable {
             this.zip = ZipFile.builder().setSeekableByteChannel(file).get();
         } catch (IOException e) {
             file.close();
-            throw new IOException("a truncated or damaged " + kind + " (expected a ZIP directory at its end)", e);
+            throw new ProblemException(Problem.of("a truncated or damaged " + kind, "a ZIP directory at its end"), e);
         }
         try {
             listParts();
@@ -91,7 +93,7 @@ public final class OfficePackage implements Closeable {
     public OfficePart open(String name) throws IOException, XMLStreamException {
         ZipArchiveEntry entry = entries.remove(name);
         if (entry == null) {
-            throw new IOException("a damaged " + kind + " (no part " + name + ")");
+            throw new ProblemException(Problem.of("a damaged " + kind).because("no part " + name));
         }
         return new OfficePart(zip, entry, kind, limits);
     }

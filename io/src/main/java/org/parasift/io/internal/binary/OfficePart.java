@@ -15,6 +15,8 @@ import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.codehaus.stax2.XMLStreamReader2;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * Streams the elements of one XML part of an Office file. Namespaces are ignored, so that Transitional and Strict OOXML are
@@ -147,7 +149,7 @@ public final class OfficePart extends CheckedInputStream {
         transferTo(OutputStream.nullOutputStream());
         close();
         if (getChecksum().getValue() != entry.getCrc()) {
-            throw new IOException("a damaged " + kind + " (wrong checksum of " + entry.getName() + ")");
+            throw new ProblemException(Problem.of("a damaged " + kind).because("wrong checksum of " + entry.getName()));
         }
     }
 
@@ -156,7 +158,8 @@ public final class OfficePart extends CheckedInputStream {
         int read = super.read(into, from, length);
         count += Math.max(0, read);
         if (count > entry.getSize()) {
-            throw new IOException("a damaged " + kind + " (" + entry.getName() + " is larger than declared)");
+            throw new ProblemException(
+                    Problem.of("a damaged " + kind).because(entry.getName() + " is larger than declared"));
         }
         limits.checkRow(count - released);
         return read;

@@ -33,6 +33,8 @@ import org.apache.parquet.format.TimeUnit;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * A node of a Parquet schema. Converts its values to JSON, with dates, times and durations in ISO 8601.
@@ -49,7 +51,7 @@ record ParquetField(SchemaElement element, List<ParquetField> children, Optional
     static ParquetField read(Iterator<SchemaElement> elements, Map<SchemaElement, ChronoUnit> durations, int depth)
             throws IOException {
         if (depth > MAX_DEPTH) {
-            throw new IOException("a deeply nested schema (expected at most " + MAX_DEPTH + " levels)");
+            throw new ProblemException(Problem.of("a deeply nested schema", "at most " + MAX_DEPTH + " levels"));
         }
         SchemaElement element = elements.next();
         List<ParquetField> children = new ArrayList<>();

@@ -24,6 +24,8 @@ import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.Util;
 import org.brotli.dec.BrotliInputStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** Reads and decompresses the pages of one column chunk, one at a time. */
 final class ParquetPages implements PageReader {
@@ -130,7 +132,7 @@ final class ParquetPages implements PageReader {
         int stored = header.getCompressed_page_size();
         int size = header.getUncompressed_page_size();
         if (stored < 0 || size < 0 || stored > file.size() - file.position()) {
-            throw new IOException("a damaged Parquet page (wrong size)");
+            throw new ProblemException(Problem.of("a damaged Parquet page").because("wrong size"));
         }
         budget.add((long) stored + size, size);
         byte[] body = TemporaryFile.read(file, file.position(), stored);
@@ -139,7 +141,7 @@ final class ParquetPages implements PageReader {
         CRC32 sum = new CRC32();
         sum.update(body);
         if (header.isSetCrc() && header.getCrc() != (int) sum.getValue()) {
-            throw new IOException("a damaged Parquet page (wrong checksum)");
+            throw new ProblemException(Problem.of("a damaged Parquet page").because("wrong checksum"));
         }
         return body;
     }
@@ -164,7 +166,7 @@ final class ParquetPages implements PageReader {
                                 + " (expected Snappy, gzip, zstd, Brotli or LZ4_RAW)");
                 };
         if (size != out.length) {
-            throw new IOException("a damaged Parquet page (wrong size)");
+            throw new ProblemException(Problem.of("a damaged Parquet page").because("wrong size"));
         }
         return BytesInput.from(out);
     }

@@ -28,6 +28,8 @@ import org.apache.parquet.io.ColumnIOFactory;
 import org.apache.parquet.io.RecordReader;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * Streams the rows of a Parquet file, after a header row. Parquet's own library decodes and assembles the columns. Its
@@ -62,7 +64,7 @@ public final class ParquetRows implements RowSource {
         if (!new String(tail.array(), StandardCharsets.ISO_8859_1).endsWith("PAR1")
                 || length < 0
                 || length > file.size() - TAIL) {
-            throw new IOException("a truncated Parquet file (expected a footer at its end)");
+            throw new ProblemException(Problem.of("a truncated Parquet file", "a footer at its end"));
         }
         limits.check(FOOTER_EXPANSION * length, 0);
         FileMetaData footer = Util.readFileMetaData(

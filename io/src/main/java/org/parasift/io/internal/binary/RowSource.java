@@ -68,7 +68,7 @@ public interface RowSource extends Closeable {
             }
         }
         String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-        return new IOException("a damaged " + kind + " (" + place + reason + ")", e);
+        return new ProblemException(Problem.of("a damaged " + kind).because(place + reason), e);
     }
 
     /** Returns the next row, or null at the end. */

@@ -9,6 +9,8 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import javax.xml.stream.XMLStreamException;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** The string table of a workbook. It holds the text of all cells, so only its offsets are kept in memory. */
 final class SharedStrings implements Closeable {
@@ -38,7 +40,7 @@ final class SharedStrings implements Closeable {
 
     String get(int index) throws IOException {
         if (index < 0 || index >= count) {
-            throw new IOException("a damaged workbook (no shared string " + index + ")");
+            throw new ProblemException(Problem.of("a damaged workbook").because("no shared string " + index));
         }
         int length = (int) (offsets[index + 1] - offsets[index]);
         return new String(TemporaryFile.read(file, offsets[index], length), StandardCharsets.UTF_8);

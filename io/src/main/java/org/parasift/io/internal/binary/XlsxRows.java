@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * Streams the rows of the visible sheets in an Excel workbook (ECMA-376). Formulas give their stored results. Hidden
@@ -60,7 +62,8 @@ public final class XlsxRows implements RowSource {
 
     private void readWorkbook() throws IOException, XMLStreamException {
         if (zip.has("xl/workbook.bin")) {
-            throw new IOException("a binary .xlsb workbook (expected .xlsx; save it in that format or as CSV)");
+            throw new ProblemException(
+                    Problem.of("a binary .xlsb workbook", ".xlsx").withRemedy("save it in that format or as CSV"));
         }
         String main = zip.mainPart("xl/workbook.xml");
         Map<String, String> parts = zip.relations(main);
@@ -69,7 +72,8 @@ public final class XlsxRows implements RowSource {
             if (name.equals("sheet")) {
                 String part = parts.getOrDefault("#" + book.attribute("id"), "");
                 if (part.isEmpty() && !book.attribute("id").isEmpty()) {
-                    throw new IOException("a damaged workbook (no part for sheet " + book.attribute("name") + ")");
+                    throw new ProblemException(
+                            Problem.of("a damaged workbook").because("no part for sheet " + book.attribute("name")));
                 }
                 sheets.add(new Sheet(
                         book.attribute("name"), part, book.attribute("state").endsWith("idden")));

@@ -24,6 +24,10 @@ import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.output.ReplacementPlan;
 import org.parasift.io.internal.output.StagedFiles;
 import org.parasift.io.internal.predictions.DetailedRecords;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.write.CleanedRecords;
 
@@ -61,23 +65,26 @@ public final class CleanJob {
     }
 
     /** Says why the job cannot run as it was requested, if so. */
-    public Optional<String> refusal() throws IOException {
+    public Optional<Problem> refusal() throws IOException {
         if (recovery.wouldReplaceOnlyCopy()) {
-            return Optional.of(outputs.log() + ": --removed would overwrite " + ProtectedFiles.ONLY_COPY
-                    + " (choose another name)");
+            return Optional.of(Problem.overwriting(Setting.REMOVAL_LOG, ProtectedFiles.ONLY_COPY)
+                    .withRemedy("choose another name")
+                    .at(String.valueOf(outputs.log())));
         }
         Path folder = outputs.folder();
         return folder == null ? Optional.empty() : refusalOfPartlyReplaced(folder);
     }
 
-    private Optional<String> refusalOfPartlyReplaced(Path folder) throws IOException {
+    private Optional<Problem> refusalOfPartlyReplaced(Path folder) throws IOException {
         Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(folder);
-        boolean finishesIt =
-                settings.resume() && plan.filter(ReplacementPlan::isRestore).isEmpty();
-        return finishesIt || !ReplacementPlan.isInterrupted(folder)
-                ? Optional.empty()
-                : Optional.of(folder + ": an interrupted run has replaced only some of the files ("
-                        + plan.map(ReplacementPlan::hint).orElse("add --resume") + ")");
+        boolean wasRestoring = plan.filter(ReplacementPlan::isRestore).isPresent();
+        if ((settings.resume() && !wasRestoring) || !ReplacementPlan.isInterrupted(folder)) {
+            return Optional.empty();
+        }
+        return Optional.of(Problem.of("an interrupted run has replaced only some of the files")
+                .withRemedy(plan.map(ReplacementPlan::remedy)
+                        .orElse(Phrase.of("add ").plus(Setting.RESUME)))
+                .at(folder.toString()));
     }
 
     /** Ends a resumed job whose interrupted run has already replaced the input file, and returns whether this is one. */
@@ -172,9 +179,9 @@ public final class CleanJob {
     }
 
     private void finishReplacing(FolderTarget into) throws IOException {
-        Optional<String> refusal = refusalOfPartlyReplaced(into.path()); // again, now that the folder is locked
+        Optional<Problem> refusal = refusalOfPartlyReplaced(into.path()); // again, now that the folder is locked
         if (refusal.isPresent()) {
-            throw new IOException(refusal.get());
+            throw new ProblemException(refusal.get());
         }
         into.finishReplacing(RecordLimit.removeFrom(describeRun()));
         context.complain(into.path() + ": replaced the remaining files of the interrupted run");

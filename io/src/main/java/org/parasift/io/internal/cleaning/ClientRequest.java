@@ -9,6 +9,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -75,7 +76,7 @@ record ClientRequest(
                 id,
                 html,
                 options.whole() || options.wholeRecords(),
-                id,
+                Phrase.of(id),
                 record.origin(),
                 new Notices(),
                 options.markdown());

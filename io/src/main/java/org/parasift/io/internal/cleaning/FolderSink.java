@@ -23,6 +23,9 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.objects.JsonReader;
 import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.output.ResultMarks;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.CleanedRecords;
@@ -30,9 +33,15 @@ import org.parasift.io.internal.write.CleanedRecords.Entry;
 
 /** Writes each cleaned record to its own file, for {@code --out-dir}. The records of a {@link WholeJsonFile} share one. */
 final class FolderSink implements RecordSink<CleanedRecord> {
-    private static final String OTHER_RESULT = "a link to a file for which an earlier record has another result";
-    private static final String TOO_LARGE =
-            "too large to be written whole with --out-dir (use -o FILE, or --to jsonl for a file per record)";
+    private static final Problem OTHER_RESULT =
+            Problem.of("a link to a file for which an earlier record has another result");
+    private static final Problem TOO_LARGE = Problem.of(
+                    Phrase.of("too large to be written whole with ").plus(Setting.OUTPUT_FOLDER))
+            .withRemedy(Phrase.of("use ")
+                    .plus(Phrase.of(Setting.OUTPUT_FILE, "FILE"))
+                    .plus(", or ")
+                    .plus(Phrase.of(Setting.OUTPUT_FORMAT, "jsonl"))
+                    .plus(" for a file per record"));
 
     private final RecordCleaner cleaning;
     private final CleanedRecords.Options options;
@@ -203,10 +212,10 @@ final class FolderSink implements RecordSink<CleanedRecord> {
             String cause = name.obstacle()
                     .map("; the source is not cleaned in place, because "::concat)
                     .orElse("");
-            return fail(name.path(), "--out-dir would overwrite " + conflict.get() + cause);
+            return fail(name.path(), Problem.overwriting(Setting.OUTPUT_FOLDER, conflict.get() + cause));
         }
         if (conflict.isEmpty() && !target.files().take(name.path())) {
-            return fail(name.path(), "two records have this name (expected ids that differ)");
+            return fail(name.path(), Problem.of("two records have this name", "ids that differ"));
         }
         if (isFinished) {
             target.keep(name);
@@ -219,7 +228,7 @@ final class FolderSink implements RecordSink<CleanedRecord> {
         if (!omitted) {
             byte[] content = entry.text().getBytes(StandardCharsets.UTF_8);
             if (!target.mayWrite(name, content)) {
-                return fail(name.path(), "--out-dir would overwrite " + ResultMarks.FOREIGN);
+                return fail(name.path(), Problem.overwriting(Setting.OUTPUT_FOLDER, ResultMarks.FOREIGN));
             }
             if (!target.write(name, content, checksum(text))) {
                 return fail(name.path(), OTHER_RESULT);
@@ -251,10 +260,10 @@ final class FolderSink implements RecordSink<CleanedRecord> {
         return name.inPlace() ? Optional.empty() : guard.conflict(target.path().resolve(name.path()));
     }
 
-    private Written fail(String file, String cause) {
-        String reason = file + ": " + cause;
-        run.fail(reason);
-        return new Written("", Optional.of(reason));
+    private Written fail(String file, Problem problem) {
+        Problem located = problem.at(file);
+        run.fail(located);
+        return new Written("", Optional.of(located.toString()));
     }
 
     private void noteUnreplaced(RecordFile name, String source) {

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.log.RemovalLog;
@@ -77,18 +76,6 @@ public record InPlaceLog(Path target, Path file) {
     /** Returns the target's name in the log, which is the same however the user has spelled it. */
     String replaced() throws IOException {
         return String.valueOf(target.toRealPath().getFileName());
-    }
-
-    /** Returns the arguments that undo the run. */
-    public List<String> restoreArguments() {
-        String option = Files.isDirectory(target) ? "--out-dir" : "-o";
-        return List.of("restore", argument(target), option, argument(target), "--removed", argument(file));
-    }
-
-    /** Keeps a path from being taken for an option or a file of arguments. */
-    private static String argument(Path path) {
-        String name = path.toString();
-        return name.isEmpty() || name.startsWith("-") || name.startsWith("@") ? "./" + name : name;
     }
 
     /** Restores the target file from its new content and log, and throws unless the result equals the file. */

@@ -13,6 +13,9 @@ import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.output.OutputFolder;
 import org.parasift.io.internal.output.ProtectedFiles;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.write.OriginalRecords;
 
 /**
@@ -51,7 +54,8 @@ final class RejectsFolder implements Closeable {
         String name = name(text);
         Optional<String> conflict = guard.conflict(path.resolve(name));
         if (conflict.isPresent()) {
-            throw new IOException(name + ": --rejects would overwrite " + conflict.get());
+            throw new ProblemException(
+                    Problem.overwriting(Setting.REJECTS, conflict.get()).at(name));
         }
         byte[] content = content(text);
         String file;

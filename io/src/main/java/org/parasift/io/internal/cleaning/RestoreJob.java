@@ -18,6 +18,10 @@ import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.output.ReplacementPlan;
 import org.parasift.io.internal.output.ResultMarks;
 import org.parasift.io.internal.output.StagedFiles;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.IoMessages;
 
@@ -94,7 +98,8 @@ public final class RestoreJob {
             Restorer.Sink sink = (name, original) -> {
                 Path file = path.resolve(name);
                 if (!inPlace && !results.mayWrite(name, original)) {
-                    throw new IOException(file + ": --out-dir would overwrite " + ResultMarks.FOREIGN);
+                    throw new ProblemException(Problem.overwriting(Setting.OUTPUT_FOLDER, ResultMarks.FOREIGN)
+                            .at(file.toString()));
                 }
                 boolean keepsPermissions = inPlace && Files.exists(file);
                 stage(staged, file, name, original, keepsPermissions ? InputPermissions.EVERYONE : context.readers());
@@ -115,7 +120,8 @@ public final class RestoreJob {
             throws IOException {
         Optional<String> conflict = guard.conflict(file);
         if (conflict.isPresent()) {
-            throw new IOException(name + ": --out-dir would overwrite " + conflict.get());
+            throw new ProblemException(
+                    Problem.overwriting(Setting.OUTPUT_FOLDER, conflict.get()).at(name));
         }
         if (!staged.add(name, original, readers)) {
             throw new IOException(file + ": the log has two different originals for this file");
@@ -123,7 +129,8 @@ public final class RestoreJob {
     }
 
     private static void stop(String mismatch) throws IOException {
-        throw new IOException(mismatch + "; --out-dir with another folder restores the rest");
+        throw new ProblemException(Problem.of(mismatch)
+                .withRemedy(Phrase.of(Setting.OUTPUT_FOLDER).plus(" with another folder restores the rest")));
     }
 
     private void leaveOut(String mismatch) {
@@ -133,7 +140,7 @@ public final class RestoreJob {
     }
 
     private void lost(String reason) {
-        context.counts().fail(reason);
+        context.counts().fail("not read by clean", 1);
         context.complain("not restored, because clean could not read it: " + reason);
         isComplete = false;
     }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.FieldNames;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.DataReader;
 import org.parasift.io.internal.record.DataRecord;
@@ -80,7 +81,7 @@ final class ColumnSurvey {
     private static List<List<String>> sample(DataReader reader) throws IOException {
         List<List<String>> longest = List.of();
         List<List<String>> current = new ArrayList<>();
-        String sheet = "";
+        Phrase sheet = Phrase.none();
         long chars = 0;
         for (DataRecord record = TableSource.next(reader);
                 record != null && longest.size() < SAMPLE_ROWS && chars < 2 * TableSource.HEAD;

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Wording;
 import org.parasift.io.internal.stream.Notices;
@@ -41,7 +42,7 @@ public sealed interface InputDocument {
      * @param origin the source of the record
      * @return an article, or a failure if the text is blank
      */
-    static InputDocument of(String id, String text, boolean whole, String where, Origin origin) {
+    static InputDocument of(String id, String text, boolean whole, Phrase where, Origin origin) {
         String trimmed = whole ? ParagraphSplitter.trim(text) : text;
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
@@ -55,8 +56,10 @@ public sealed interface InputDocument {
         if (HtmlText.isPage(origin.value())) {
             HtmlText.page(id, origin.value(), remarks::add);
         }
-        String cause = remarks.isEmpty() ? " (expected a line that is not blank)" : ": " + remarks.getFirst();
-        return new Failed(id, Problem.of("no paragraph" + cause).at(where));
+        Problem problem = remarks.isEmpty()
+                ? Problem.of("no paragraph", "a line that is not blank")
+                : Problem.of("no paragraph: " + remarks.getFirst());
+        return new Failed(id, problem.at(where));
     }
 
     /**
@@ -72,7 +75,7 @@ public sealed interface InputDocument {
      * @return an article, or a failure if the page shows no text
      */
     static InputDocument ofPage(
-            String id, String html, boolean whole, String where, Origin origin, Notices notices, boolean markdown) {
+            String id, String html, boolean whole, Phrase where, Origin origin, Notices notices, boolean markdown) {
         List<String> remarks = new ArrayList<>();
         HtmlText.Parsed parsed = HtmlText.parsePage(id, html, remarks::add, markdown);
         WebPage page = parsed.page();

@@ -57,8 +57,8 @@ public record RecordOptions(
     }
 
     /** Locates a line for messages. */
-    public String place(long line) {
-        return name + ":" + line;
+    public Phrase place(long line) {
+        return Phrase.line(name, line);
     }
 
     /** Describes a record above a limit in bytes. */

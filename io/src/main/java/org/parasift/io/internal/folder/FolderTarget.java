@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.output.Checkpoint;
 import org.parasift.io.internal.output.OutputFiles;
@@ -20,6 +19,10 @@ import org.parasift.io.internal.output.ProtectedFiles;
 import org.parasift.io.internal.output.ReplacementPlan;
 import org.parasift.io.internal.output.ResultMarks;
 import org.parasift.io.internal.output.StagedFiles;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 
 /**
  * The folder of {@code clean --out-dir}, and what an interrupted run has left in it. Files that are cleaned in place are {@linkplain
@@ -81,12 +84,11 @@ public final class FolderTarget implements Closeable {
         Optional<ReplacementPlan> interrupted = ReplacementPlan.interrupted(path);
         if (interrupted.isPresent()) {
             if (!interrupted.get().isOf(command)) {
-                throw new InvalidInputException(
-                        path.toString(),
-                        0,
-                        "partly replaced by a run with other inputs, options or model",
-                        "the same command with --resume; to leave the other files as they are, delete "
-                                + interrupted.get().stagingFolder());
+                throw new ProblemException(Problem.of("partly replaced by a run with other inputs, options or model")
+                        .expecting(Phrase.of("the same command with ").plus(Setting.RESUME))
+                        .withRemedy("to leave the other files as they are, delete "
+                                + interrupted.get().stagingFolder())
+                        .at(path.toString()));
             }
             interrupted.get().apply();
         }
@@ -127,14 +129,14 @@ public final class FolderTarget implements Closeable {
     }
 
     private void refuseOtherRun(boolean differs, ReadSettings options) throws IOException {
-        String keep = "--anyway to keep its files, ";
+        Phrase keep = Phrase.of(Setting.ANYWAY).plus(" to keep its files, ");
         if (differs) {
-            throw otherRun((keepsFiles ? keep : "") + restartAdvice(hasProtectedFiles(options)));
+            throw otherRun((keepsFiles ? keep : Phrase.none()).plus(restartAdvice(hasProtectedFiles(options))));
         }
         if (settings.isUnrecorded() && new UnrecordedResults(suffix, inputs, _ -> true).existIn(path, files, options)) {
-            String found = "no record of the model and options that its files were written with";
-            throw new InvalidInputException(
-                    path.toString(), 0, found, keep + restartAdvice(hasProtectedFiles(options)));
+            throw new ProblemException(Problem.of("no record of the model and options that its files were written with")
+                    .expecting(keep.plus(restartAdvice(hasProtectedFiles(options))))
+                    .at(path.toString()));
         }
     }
 
@@ -153,8 +155,9 @@ public final class FolderTarget implements Closeable {
         }
     }
 
-    private InvalidInputException otherRun(String choices) {
-        return Checkpoint.ofOtherRun(path, "the same command and model, " + choices);
+    private ProblemException otherRun(Phrase choices) {
+        return Checkpoint.ofOtherRun(
+                path, Phrase.of("the same command and model, ").plus(choices));
     }
 
     /** Returns whether a new run could be refused a file, because that was edited or has no mark. */
@@ -167,11 +170,13 @@ public final class FolderTarget implements Closeable {
         return path.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
-    private static String restartAdvice(boolean hasProtectedFiles) {
-        return hasProtectedFiles
-                ? "or omit --resume and choose an empty folder, because edited files and those of earlier releases are not"
-                        + " replaced"
-                : "or omit --resume to write the files again";
+    private static Phrase restartAdvice(boolean hasProtectedFiles) {
+        return Phrase.of("or omit ")
+                .plus(Setting.RESUME)
+                .plus(
+                        hasProtectedFiles
+                                ? " and choose an empty folder, because edited files and those of earlier releases are not replaced"
+                                : " to write the files again");
     }
 
     /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */
@@ -218,8 +223,9 @@ public final class FolderTarget implements Closeable {
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
     public boolean keep(RecordFile name) throws IOException {
         if (name.inPlace() && !staged.isContinued()) {
-            throw new IOException(path + ": the files that the interrupted run staged are missing"
-                    + " (start again without --resume)");
+            throw new ProblemException(Problem.of("the files that the interrupted run staged are missing")
+                    .withRemedy(Phrase.START_AGAIN)
+                    .at(path.toString()));
         }
         return staged.keep(name.path());
     }

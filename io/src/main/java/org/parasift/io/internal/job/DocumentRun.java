@@ -107,8 +107,8 @@ public final class DocumentRun {
     }
 
     /** Counts a record whose result could not be written. Only the sink may call it. */
-    public void fail(String reason) {
-        state.fail(reason);
+    public void fail(Problem problem) {
+        state.fail(problem);
     }
 
     /** Estimates the memory and work that a record needs, in chars. */
@@ -165,7 +165,8 @@ public final class DocumentRun {
             int paragraphs = document instanceof InputDocument.Text text
                     ? text.article().paragraphs().size()
                     : 0;
-            problem = Problem.of("out of memory with " + NumberFormats.count(paragraphs, "paragraph"))
+            problem = Problem.of("out of memory")
+                    .withDetail(" with " + NumberFormats.count(paragraphs, "paragraph"))
                     .withRemedy(Phrase.LARGER_HEAP)
                     .at(document.id());
         }

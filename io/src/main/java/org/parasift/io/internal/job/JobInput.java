@@ -24,6 +24,7 @@ import org.parasift.io.internal.ids.SharedIds;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.write.OutputTarget;
@@ -250,10 +251,10 @@ public final class JobInput {
                 context.counts().add(1);
                 switch (document) {
                     case InputDocument.Text text -> articles.accept(text);
-                    case InputDocument.Failed failed when strict -> throw new IOException(failed.reason());
+                    case InputDocument.Failed failed when strict -> throw new ProblemException(failed.problem());
                     case InputDocument.Failed failed -> {
-                        context.counts().fail(failed.reason());
-                        context.complain(failed.reason() + " (skipped)");
+                        context.counts().fail(failed.problem());
+                        context.complain(failed.problem().in(context.wording()) + " (skipped)");
                     }
                 }
             }

@@ -8,11 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.write.Rescue;
 
-/** Warns about the ids of {@code --keep-ids} and {@code --drop-ids} that name no record, or several. Not thread-safe. */
+/** Warns about the ids to keep or drop that name no record, or several. Not thread-safe. */
 final class ListedIds {
+
+    private static final Phrase LIST = Phrase.of(Setting.DROP_IDS);
 
     private final Rescue rescue;
     private final JobContext context;
@@ -68,17 +73,19 @@ final class ListedIds {
                 .map(this::describeNoDrop)
                 .forEach(context::complain);
         if (shared.size() > Rescue.MAX_SHOWN) {
-            context.complain("--drop-ids: the same holds for "
-                    + NumberFormats.count(shared.size() - Rescue.MAX_SHOWN, "other id"));
+            context.complain(Problem.of(
+                            "the same holds for " + NumberFormats.count(shared.size() - Rescue.MAX_SHOWN, "other id"))
+                    .at(LIST));
         }
     }
 
-    private String describeNoDrop(String id) {
+    private Problem describeNoDrop(String id) {
         return describe(
                 id, "none; list any of these instead: " + Rescue.quoteFirst(shared.getOrDefault(id, List.of())));
     }
 
-    private static String describe(String id, String dropped) {
-        return "--drop-ids: several records have the id " + Quoting.quote(id) + ", so it dropped " + dropped;
+    private static Problem describe(String id, String dropped) {
+        return Problem.of("several records have the id " + Quoting.quote(id) + ", so it dropped " + dropped)
+                .at(LIST);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.io.internal.stream.IoMessages;
+import org.parasift.io.internal.problem.Problem;
 
 /**
  * Counts a command's records and summarizes those skipped or failed by cause: {@code 97 records read, 2 skipped (no label), 4 failed
@@ -32,19 +32,14 @@ public final class RecordCounts {
         skipped.merge(cause, count, Long::sum);
     }
 
-    /** Counts a failed record. The message may include its location and expectation. */
-    public void fail(String message) {
-        fail(cause(message), 1);
+    /** Counts a failed record. */
+    public void fail(Problem problem) {
+        fail(problem.summary(), 1);
     }
 
     /** Counts several records that failed for one cause. */
     public void fail(String cause, long count) {
         failed.merge(cause, count, Long::sum);
-    }
-
-    /** Reduces a message to the cause that it shares with similar failures. */
-    public static String cause(String message) {
-        return IoMessages.cause(message);
     }
 
     /** Counts records that failed in an interrupted run, which reported the causes. */

@@ -3,8 +3,10 @@ package org.parasift.io.internal.job;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.output.OutputFiles;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 
 /** Counts the records and failures of a run, and passes them on to its checkpoints and its progress. Not thread-safe. */
 final class RunState {
@@ -55,8 +57,12 @@ final class RunState {
 
     /** Another record limit can split the same input differently. */
     static IOException changedInput() {
-        return new IOException("cannot resume, because the input no longer has the records that the interrupted run"
-                + " read (expected the same input and --largest-record, or start again without --resume)");
+        return new ProblemException(
+                Problem.of("cannot resume, because the input no longer has the records that the interrupted run read")
+                        .expecting(Phrase.of("the same input and ")
+                                .plus(Setting.LARGEST_RECORD)
+                                .plus(", or ")
+                                .plus(Phrase.START_AGAIN)));
     }
 
     void count(long more) {
@@ -69,7 +75,7 @@ final class RunState {
         if (input.strict()) {
             throw new ProblemException(problem);
         }
-        fail(problem.in(context.wording()));
+        fail(problem);
         // A run that has lost a record to its charset must not replace a good output, unless failures are accepted.
         if (files != null && !input.lenient() && problem.isUndecodable()) {
             files.lackUndecodable();
@@ -77,10 +83,10 @@ final class RunState {
     }
 
     /** Counts and reports a failure. */
-    void fail(String reason) {
+    void fail(Problem problem) {
         failed++;
-        context.counts().fail(reason);
-        context.complain(reason);
+        context.counts().fail(problem);
+        context.complain(problem);
     }
 
     /** Notes that all outputs have the records so far, whose input has this checksum. */

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.io.IOException;
 import java.io.Reader;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.MalformedDataException;
 
 /** Parses JSON as exports write it, with NaN and trailing commas, and describes syntax errors. */
@@ -76,12 +77,13 @@ public final class JsonSyntax {
     }
 
     /** Describes an error in a value that begins on {@code firstLine}. */
-    public static String describe(JsonProcessingException e, JsonLocation at, long firstLine) {
+    public static Problem describe(JsonProcessingException e, JsonLocation at, long firstLine) {
         String cause = e instanceof StreamConstraintsException limit
                 ? beyondLimit(limit).getMessage()
                 : cause(e);
-        return "broken JSON (at or after line " + (firstLine + at.getLineNr() - 1) + ", column " + at.getColumnNr()
-                + "): " + cause;
+        return Problem.of("broken JSON")
+                .withDetail(" (at or after line " + (firstLine + at.getLineNr() - 1) + ", column " + at.getColumnNr()
+                        + "): " + cause);
     }
 
     /** Converts an error in one record. */
@@ -117,7 +119,8 @@ public final class JsonSyntax {
         }
         boolean python = message.contains("(code 39)");
         String expected = python ? "double quotes, as Python's json.dumps writes them" : "a JSON object";
-        return new MalformedDataException(0, "broken JSON at column " + column + ": " + message, expected);
+        return new MalformedDataException(
+                0, Problem.of("broken JSON", expected).withDetail(" at column " + column + ": " + message));
     }
 
     private static String cause(JsonProcessingException e) {

@@ -102,7 +102,7 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
 
     /** Looks up a charset. One that the runtime lacks is not needed for bytes that are UTF-8 or plain ASCII. */
     private static Optional<Charset> resolve(String label, Function<String, Optional<Charset>> lookup, byte[] bytes) {
-        Optional<String> unavailable = Charsets.whyUnavailable(label);
+        Optional<Problem> unavailable = Charsets.whyUnavailable(label);
         if (unavailable.isEmpty()) {
             return lookup.apply(label);
         }
@@ -112,7 +112,7 @@ public record MarkupSource(String text, long replaced, Optional<MalformedDataExc
         if (isUtf8(bytes)) {
             return Optional.of(StandardCharsets.UTF_8);
         }
-        throw new MalformedDataException(0, Problem.of(unavailable.get()).as(Problem.Kind.UNDECODABLE));
+        throw new MalformedDataException(0, unavailable.get().as(Problem.Kind.UNDECODABLE));
     }
 
     /** ISO 2022 has only 7-bit bytes, and leaves ASCII with an escape or a shift. */

@@ -202,7 +202,7 @@ public final class JsonSequence {
     }
 
     /** Takes what is left of a damaged array. */
-    private void takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
+    private void takeDamaged(JsonTokens elements, Problem error, BooleanSupplier stalled) throws IOException {
         closeArray(elements);
         if (head.isEmpty()) {
             // In [{…},{…} the input ends between elements.
@@ -227,7 +227,7 @@ public final class JsonSequence {
             takeRest(error, stalled);
         } else {
             takeLine();
-            problem = Problem.of(error).endingLine();
+            problem = error.endingLine();
         }
     }
 
@@ -250,13 +250,13 @@ public final class JsonSequence {
     }
 
     /** Ends the file with a failed piece, which keeps the unread bytes for {@code restore} if they are within the limit. */
-    private void takeRest(String error, BooleanSupplier stalled) throws IOException {
+    private void takeRest(Problem error, BooleanSupplier stalled) throws IOException {
         while (window.size() <= largest && !window.ended() && !stalled.getAsBoolean() && window.fill()) {}
         if (head.isEmpty() && window.ended() && window.size() <= largest) {
             size = window.size();
             objectSize = size;
         }
-        problem = Problem.of(error).endingFile();
+        problem = error.endingFile();
         ended = true;
     }
 

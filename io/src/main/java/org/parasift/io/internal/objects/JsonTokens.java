@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.JsonSyntax;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.ByteWindow;
 
 /**
@@ -138,7 +139,7 @@ final class JsonTokens implements Closeable {
      * Describes the parser's error, given the number of the line on which the value begins. It names the place of the last token,
      * because Jackson's column for a malformed number depends on how the input is buffered.
      */
-    String describe(JsonProcessingException error, long firstLine) {
+    Problem describe(JsonProcessingException error, long firstLine) {
         return JsonSyntax.describe(error, parser.currentTokenLocation(), firstLine);
     }
 

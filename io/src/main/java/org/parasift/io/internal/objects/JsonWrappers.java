@@ -108,7 +108,7 @@ final class JsonWrappers {
             return Optional.empty();
         }
         if (!options.fields().isWanted(Field.LABEL) && !contents.values().isEmpty()) {
-            notices.add(OWN_FIELDS, where() + " " + Quoting.quote(String.join(", ", contents.values())));
+            notices.add(OWN_FIELDS, where().plus(" " + Quoting.quote(String.join(", ", contents.values()))));
         }
         return Optional.of(contents);
     }
@@ -154,11 +154,11 @@ final class JsonWrappers {
     }
 
     private void reportUnread(String member) {
-        String place = where() + " " + Quoting.quote(member);
+        Phrase place = where().plus(" " + Quoting.quote(member));
         notices.skip("a text in an unrecognized field", Phrase.see(Setting.TEXT_FIELD), place);
     }
 
-    private String where() {
+    private Phrase where() {
         return options.place(objects.line());
     }
 }

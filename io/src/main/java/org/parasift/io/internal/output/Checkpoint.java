@@ -14,8 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.files.RecordLimit;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
 
 /**
@@ -69,14 +72,15 @@ public record Checkpoint(
     }
 
     /** Refuses to resume from what another run has left in a file or folder, and says what is expected instead. */
-    public static InvalidInputException ofOtherRun(Path left, String expected) {
-        return new InvalidInputException(
-                left.toString(), 0, "left by a run with other inputs, options or model", expected);
+    public static ProblemException ofOtherRun(Path left, Phrase expected) {
+        return new ProblemException(Problem.of("left by a run with other inputs, options or model")
+                .expecting(expected)
+                .at(left.toString()));
     }
 
     /** Does the same if the user need only start again. */
-    public static InvalidInputException ofOtherRun(Path left) {
-        return ofOtherRun(left, "the same command, or omit --resume");
+    public static ProblemException ofOtherRun(Path left) {
+        return ofOtherRun(left, Phrase.of("the same command, or omit ").plus(Setting.RESUME));
     }
 
     static Path fileOf(Path firstOutput) {

@@ -16,8 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.CompressedOutput;
 import org.parasift.io.internal.stream.Decompression;
@@ -121,8 +124,9 @@ public final class OutputFiles implements AutoCloseable {
     private void recall() throws IOException {
         Checkpoint last = Checkpoint.read(note)
                 .filter(read -> !read.isOf(command) || read.files().size() == paths.size())
-                .orElseThrow(() -> new InvalidInputException(
-                        note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume"));
+                .orElseThrow(() -> new ProblemException(Problem.of("not a checkpoint of an interrupted run")
+                        .expecting(Phrase.of("no ").plus(Setting.RESUME))
+                        .at(note.toString())));
         if (!last.isOf(command)) {
             throw Checkpoint.ofOtherRun(note);
         }
@@ -193,11 +197,11 @@ public final class OutputFiles implements AutoCloseable {
         try (InputStream kept = read(file)) {
             byte[] found = kept.readNBytes(expected.length);
             if (!Arrays.equals(found, expected)) {
-                throw new InvalidInputException(
-                        name,
-                        0,
-                        "the interrupted run wrote the header " + quoteFirstLine(found),
-                        quoteFirstLine(expected) + "; omit --resume to start again");
+                throw new ProblemException(Problem.of(
+                                "the interrupted run wrote the header " + quoteFirstLine(found),
+                                quoteFirstLine(expected))
+                        .withRemedy(Phrase.of("omit ").plus(Setting.RESUME).plus(" to start again"))
+                        .at(name));
             }
         }
     }

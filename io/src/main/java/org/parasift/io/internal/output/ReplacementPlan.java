@@ -15,6 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 
@@ -53,9 +57,11 @@ public record ReplacementPlan(Path folder, String command, List<StagedFile> file
         return command.startsWith("restore ");
     }
 
-    /** Tells the user how to finish this plan. */
-    public String hint() {
-        return isRestore() ? "repeat the restore command" : "add --resume";
+    /** Says how to finish this plan. */
+    public Phrase remedy() {
+        return isRestore()
+                ? Phrase.of("repeat the restore command")
+                : Phrase.of("add ").plus(Setting.RESUME);
     }
 
     /** Replaces the files and deletes the staged content. A file that has been edited since is left alone, and reported. */
@@ -76,7 +82,9 @@ public record ReplacementPlan(Path folder, String command, List<StagedFile> file
                 }
             } catch (IOException e) {
                 String reason = IoMessages.of(name.toString(), e);
-                throw new IOException(reason + "; only some files were replaced (fix this and " + hint() + ")", e);
+                Problem problem = Problem.of(reason + "; only some files were replaced")
+                        .withRemedy(Phrase.of("fix this and ").plus(remedy()));
+                throw new ProblemException(problem, e);
             }
         }
         folders.forEach(FileReplacement::flushFolder);

@@ -18,6 +18,9 @@ import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileAccess;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.stream.AtomicFile;
 import org.parasift.io.internal.stream.IoMessages;
 
@@ -83,8 +86,9 @@ public final class StagedFiles implements Closeable {
             return false;
         }
         if (!isIntact(file)) {
-            throw new IOException(folder.resolve(name)
-                    + ": the content that the interrupted run staged is damaged (start again without --resume)");
+            throw new ProblemException(Problem.of("the content that the interrupted run staged is damaged")
+                    .withRemedy(Phrase.START_AGAIN)
+                    .at(folder.resolve(name).toString()));
         }
         files.putIfAbsent(target(name), file);
         return true;
@@ -131,8 +135,9 @@ public final class StagedFiles implements Closeable {
         List<StagedFile> changes = new ArrayList<>();
         for (StagedFile file : files.values()) {
             if (!isOriginal(file)) {
-                throw new IOException(folder.resolve(file.name())
-                        + ": changed during the run, so no file was replaced (start again without --resume)");
+                throw new ProblemException(Problem.of("changed during the run, so no file was replaced")
+                        .withRemedy(Phrase.START_AGAIN)
+                        .at(folder.resolve(file.name()).toString()));
             }
             if (file.isChange()) {
                 FileReplacement.flush(staging.content(file));

@@ -21,7 +21,7 @@ public final class CommandLineWording implements Wording {
         return first + " " + second;
     }
 
-    /** Returns the name of the option or environment variable. */
+    /** Returns the name of the option or environment variable, or the command. */
     public static String option(Setting setting) {
         return switch (setting) {
             case TEXT_COLUMN -> "--text-column";
@@ -52,6 +52,21 @@ public final class CommandLineWording implements Wording {
             case TOPIC_THRESHOLD -> "--topic-threshold";
             case RECALL -> "--recall";
             case ANYWAY -> "--anyway";
+            case ANY_TOPIC -> "--any-topic";
+            case DROP_THRESHOLD -> "--drop-threshold";
+            case KEEP_PHRASE -> "--keep";
+            case DROP_PHRASE -> "--drop";
+            case KEEP_AT_LEAST -> "--keep-at-least";
+            case KEEP_IDS -> "--keep-ids";
+            case DROP_IDS -> "--drop-ids";
+            case OUTPUT_FILE -> "-o";
+            case OUTPUT_FOLDER -> "--out-dir";
+            case REMOVAL_LOG -> "--removed";
+            case REJECTS -> "--rejects";
+            case RESUME -> "--resume";
+            case TOPIC_TRAINING -> "parasift train-topic";
+            case FOLDER_LABELLING -> "'parasift label FOLDER -o labelled.csv'";
+            case BLIND_LABELLING -> "'parasift label --blind'";
         };
     }
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Part of a message that may mention {@link Setting}s. Immutable.
+ * Part of a message that may mention {@link Setting}s and lines of the input. Immutable.
  *
  * <pre>{@code
  * Phrase.of("replace them with ").plus(Setting.LENIENT)
@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Phrase extends Serializable {
     /** The remedy for a lack of memory. */
     Phrase LARGER_HEAP = of("increase the heap size with ").plus(of(Setting.JVM_OPTION, "-Xmx8g"));
+
+    /** The remedy for an interrupted run that cannot be continued. */
+    Phrase START_AGAIN = of("start again without ").plus(Setting.RESUME);
 
     /** Returns the text for a front end, or empty if it lacks a setting that the phrase depends on. */
     Optional<String> in(Wording wording);
@@ -43,6 +46,11 @@ public sealed interface Phrase extends Serializable {
     /** Mentions a setting with a name from the user's data, which may be empty. */
     static Phrase naming(Setting setting, String name) {
         return new Mention(setting, new Wording.Value(name, true));
+    }
+
+    /** Locates a line of a file, counted from 1, or the whole file if the line is 0. */
+    static Phrase line(String file, long line) {
+        return line > 0 ? new Line(file, line) : of(file);
     }
 
     /** Lists those of the settings that a front end has, as in {@code --text-column and --label-column}. */
@@ -98,6 +106,14 @@ public sealed interface Phrase extends Serializable {
         @Override
         public Optional<String> in(Wording wording) {
             return wording.name(setting, Optional.ofNullable(value));
+        }
+    }
+
+    /** A line of a file. */
+    record Line(String file, long line) implements Phrase {
+        @Override
+        public Optional<String> in(Wording wording) {
+            return Optional.of(wording.line(file, line));
         }
     }
 

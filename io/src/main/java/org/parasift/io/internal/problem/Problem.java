@@ -11,14 +11,16 @@ import java.util.stream.Stream;
  * place    cause          expected             remedy                   sequel
  * </pre>
  *
- * @param place the file and any line, or an empty string
+ * @param place the file and any line, or {@link Phrase#none()}
  * @param cause what is wrong. If it ends a sentence, the remedy must be one too.
+ * @param detail what follows the cause and differs between records with the same cause, such as an offset
  * @param expected what would have been right, if the cause does not say
  * @param remedy what to do; a front end omits the parts whose settings it does not have
  * @param sequel further facts, each after a semicolon
  * @param kind tells apart the problems that callers react to
  */
-public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy, String sequel, Kind kind)
+public record Problem(
+        Phrase place, Phrase cause, String detail, Phrase expected, Phrase remedy, String sequel, Kind kind)
         implements Serializable {
     /** A class of problems. */
     public enum Kind {
@@ -38,7 +40,12 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
 
     /** Creates a problem whose cause mentions a setting that the user has given. */
     public static Problem of(Phrase cause) {
-        return new Problem("", cause, Phrase.none(), Phrase.none(), "", Kind.OTHER);
+        return new Problem(Phrase.none(), cause, "", Phrase.none(), Phrase.none(), "", Kind.OTHER);
+    }
+
+    /** Creates the problem that the output of a setting would destroy something. */
+    public static Problem overwriting(Setting output, String victim) {
+        return of(Phrase.of(output).plus(" would overwrite")).withDetail(" " + victim);
     }
 
     /** Creates a problem with an unexpected value. */
@@ -48,12 +55,22 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
 
     /** Returns a copy that says what was expected. */
     public Problem expecting(Phrase value) {
-        return new Problem(place, cause, value, remedy, sequel, kind);
+        return new Problem(place, cause, detail, value, remedy, sequel, kind);
+    }
+
+    /** Returns a copy with a detail, which starts with its separator, as in {@code " at byte 12"}. */
+    public Problem withDetail(String text) {
+        return new Problem(place, cause, text, expected, remedy, sequel, kind);
+    }
+
+    /** Returns a copy with a detail in parentheses. */
+    public Problem because(String reason) {
+        return withDetail(" (" + reason + ")");
     }
 
     /** Returns a copy with another remedy. */
     public Problem withRemedy(Phrase advice) {
-        return new Problem(place, cause, expected, advice, sequel, kind);
+        return new Problem(place, cause, detail, expected, advice, sequel, kind);
     }
 
     /** Returns a copy with a remedy that is the same in every front end. */
@@ -67,28 +84,33 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
     }
 
     /** Returns a copy that is located in a file or record, which precedes any place that it has. */
+    public Problem at(Phrase where) {
+        return new Problem(Phrase.clauses(": ", where, place), cause, detail, expected, remedy, sequel, kind);
+    }
+
+    /** Does the same for a place that every front end names alike. */
     public Problem at(String where) {
-        return new Problem(place.isEmpty() ? where : where + ": " + place, cause, expected, remedy, sequel, kind);
+        return at(Phrase.of(where));
     }
 
     /** Returns a copy that is located in a line, counted from 1, or in the whole file if the line is 0. */
     public Problem at(String file, long line) {
-        return at(line > 0 ? file + ":" + line : file);
+        return at(Phrase.line(file, line));
     }
 
     /** Returns a copy whose cause starts with a text. */
     public Problem after(String start) {
-        return new Problem(place, Phrase.of(start).plus(cause), expected, remedy, sequel, kind);
+        return new Problem(place, Phrase.of(start).plus(cause), detail, expected, remedy, sequel, kind);
     }
 
     /** Returns a copy that ends with a further fact. */
     public Problem and(String fact) {
-        return new Problem(place, cause, expected, remedy, sequel + "; " + fact, kind);
+        return new Problem(place, cause, detail, expected, remedy, sequel + "; " + fact, kind);
     }
 
     /** Returns a copy of another kind. */
     public Problem as(Kind other) {
-        return new Problem(place, cause, expected, remedy, sequel, other);
+        return new Problem(place, cause, detail, expected, remedy, sequel, other);
     }
 
     /** Returns a copy that says that the damage has ended the file. */
@@ -111,6 +133,16 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
         return kind == Kind.UNDECODABLE;
     }
 
+    /** Returns whether the problem has a place. */
+    public boolean isLocated() {
+        return !place.equals(Phrase.none());
+    }
+
+    /** Returns what the problem has in common with similar ones, so that they can be counted together. */
+    public String summary() {
+        return cause.text(CommandLineWording.OPTIONS);
+    }
+
     /** Returns whether the message differs between front ends. */
     public boolean mentionsSetting() {
         return !toString().equals(in(Wording.NO_SETTINGS))
@@ -120,12 +152,13 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
 
     /** Returns the message for a front end. */
     public String in(Wording wording) {
-        return (place.isEmpty() ? "" : place + ": ") + withoutPlace(wording);
+        String where = place.text(wording);
+        return (where.isEmpty() ? "" : where + ": ") + withoutPlace(wording);
     }
 
     /** Returns the message for a front end that shows the place itself. */
     public String withoutPlace(Wording wording) {
-        String found = required(cause, wording);
+        String found = required(cause, wording) + detail;
         String wanted = required(expected, wording);
         String advice = remedy.text(wording);
         if (!wanted.isEmpty()) {
@@ -139,7 +172,14 @@ public record Problem(String place, Phrase cause, Phrase expected, Phrase remedy
 
     /** Returns a copy that has the message of one front end in all of them, for code that takes no wording. */
     public Problem fixedTo(Wording wording) {
-        return new Problem(place, Phrase.of(withoutPlace(wording)), Phrase.none(), Phrase.none(), "", kind);
+        return new Problem(
+                Phrase.of(place.text(wording)),
+                Phrase.of(required(cause, wording)),
+                detail,
+                Phrase.of(required(expected, wording)),
+                Phrase.of(remedy.text(wording)),
+                sequel,
+                kind);
     }
 
     /** Returns the message of the command line. */

@@ -14,6 +14,11 @@ public interface Wording {
     /** Returns how a user gives a setting, or empty if this front end does not have it. */
     Optional<String> name(Setting setting, Optional<Value> value);
 
+    /** Returns how a user finds a line of a file, counted from 1, or an empty string if the line need not be named. */
+    default String line(String file, long line) {
+        return file + ":" + line;
+    }
+
     /** Joins two settings that are given at once. */
     default String both(String first, String second) {
         return first + " and " + second;

@@ -172,7 +172,7 @@ final class FileArticles extends DocumentReader {
         articles.forEach(this::addExported);
         if (articles.isEmpty() && !skipsPages) {
             documents.add(InputDocument.ofPage(
-                    id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
+                    id, html, options.whole(), file(), origin(format), notices, options.markdown()));
         }
     }
 
@@ -185,7 +185,7 @@ final class FileArticles extends DocumentReader {
         if (!articles.isEmpty()) {
             articles.forEach(this::addExported);
         } else if (PressExports.isResultList(paragraphs)) {
-            notices.skip("a list of search results", InputFiles.shown(name));
+            notices.skip("a list of search results", file());
         } else {
             // The suffix tells it from a copy that was saved as text.
             add(fileId.wholeOr(InputFiles.fileName(name)), WordParagraph.join(paragraphs), origin(format));
@@ -201,7 +201,7 @@ final class FileArticles extends DocumentReader {
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
-        String where = InputFiles.shown(name) + ": article " + number;
+        Phrase where = file().plus(": article " + number);
         // A failed record would lose the headline of an article that has nothing else.
         String text = article.text().isBlank() ? article.title() + "\n" : article.text();
         origin = origin.withExported(id, text, article);
@@ -277,13 +277,13 @@ final class FileArticles extends DocumentReader {
     private void add(String id, String text, Origin origin) {
         boolean isBlank = ParagraphSplitter.trim(text).isEmpty();
         if (isBlank && isListed && FolderFiles.isWord(name)) {
-            notices.skip("an empty Word file", InputFiles.shown(name));
+            notices.skip("an empty Word file", file());
         } else if (isBlank && options.emptyRows() && mayBeBlank(id, origin)) {
             documents.add(new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin));
         } else if (isBlank && isListed && mayBeBlank(id, origin)) {
-            notices.skip("a blank text", InputFiles.shown(name));
+            notices.skip("a blank text", file());
         } else {
-            documents.add(InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
+            documents.add(InputDocument.of(id, text, options.whole(), file(), origin));
         }
     }
 
@@ -301,5 +301,9 @@ final class FileArticles extends DocumentReader {
                         && Format.of(name).orElse(Format.TEXT) == Format.TEXT;
             default -> false;
         };
+    }
+
+    private Phrase file() {
+        return Phrase.of(InputFiles.shown(name));
     }
 }

@@ -155,12 +155,12 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         Phrase hint = UnsupportedFormat.conversion(file)
                 .map(conversion -> Phrase.of("it is " + conversion))
                 .orElse(BY_NAME);
-        notices.skip("a file of another type", hint, file);
+        notices.skip("a file of another type", hint, Phrase.of(file));
     }
 
     /** Reports a file or folder that was skipped because its name {@linkplain #isIgnored(String) is ignored}. */
     public static void reportIgnored(String entry, Notices notices) {
-        notices.skip("a hidden, system or documentation file", BY_NAME, entry);
+        notices.skip("a hidden, system or documentation file", BY_NAME, Phrase.of(entry));
     }
 
     private void skipLeftovers(Notices notices) {
@@ -172,7 +172,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 .forEach(leftover -> notices.skip(
                         "a leftover of a Spark or Hadoop job",
                         Phrase.of("pass it by name to read it"),
-                        leftover.toString()));
+                        Phrase.of(leftover.toString())));
         files.removeIf(file -> leftovers.containing(file).isPresent());
         others.removeIf(file -> leftovers.containing(file).isPresent());
         ignored.removeIf(entry -> leftovers

@@ -1,7 +1,6 @@
 package org.parasift.io.internal.read;
 
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -13,6 +12,8 @@ import java.util.regex.Pattern;
 import org.netpreserve.jwarc.HttpParser;
 import org.netpreserve.jwarc.MessageHeaders;
 import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.stream.BulkFilter;
 import org.parasift.io.internal.stream.DamagedException;
 import org.parasift.io.internal.stream.Decompression;
@@ -43,7 +44,7 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
             parser.parse(nextHeader(in));
             int status = parser.status();
             if (parser.isError() || status < 100) {
-                throw new IOException("no status (expected a line such as HTTP/1.1 200)");
+                throw new ProblemException(Problem.of("no status", "a line such as HTTP/1.1 200"));
             }
             // Interim responses, such as 103 Early Hints, are headers without a body (RFC 9110, section 15.2).
             if (status / 100 != 1 || status == 101 || !in.hasRemaining()) {
@@ -123,7 +124,7 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
                 if (joined.size() == 0) {
                     return new Content(chunks, false);
                 }
-                throw new IOException("a malformed chunk (size '" + line + "')");
+                throw new ProblemException(Problem.of("a malformed chunk").because("size '" + line + "'"));
             }
             int length = Integer.parseInt(size.group(1), 16);
             if (length == 0) {
@@ -131,12 +132,14 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
                 return new Content(joined.toByteArray(), chunks[in.position() - 1] == '0');
             }
             if (length > in.remaining() && !truncated) {
-                throw new EOFException("truncated body (" + in.remaining() + " bytes of a chunk of " + length + ")");
+                throw new ProblemException(
+                        Problem.of("truncated body").because(in.remaining() + " bytes of a chunk of " + length));
             }
             length = Math.min(length, in.remaining());
             joined.write(chunks, in.position(), length);
             if (!line(in.position(in.position() + length)).isEmpty()) {
-                throw new IOException("a malformed chunk (no line end after its " + length + " bytes)");
+                throw new ProblemException(
+                        Problem.of("a malformed chunk").because("no line end after its " + length + " bytes"));
             }
         }
         return new Content(joined.toByteArray(), true);

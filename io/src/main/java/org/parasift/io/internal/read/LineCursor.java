@@ -5,6 +5,7 @@ import java.util.Arrays;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.TextDecoder;
 import org.parasift.text.ParagraphSplitter;
@@ -55,8 +56,8 @@ public final class LineCursor {
     }
 
     /** Returns the file and the line number, for a message. */
-    public String place() {
-        return batch.name() + ":" + line;
+    public Phrase place() {
+        return Phrase.line(batch.name(), line);
     }
 
     /** Returns the number of malformed sequences replaced. */
@@ -82,7 +83,7 @@ public final class LineCursor {
             try {
                 decoded = decoder.decode(batch.bytes(), start, end, 0);
             } catch (MalformedDataException e) {
-                throw InputFiles.invalid(place(), e);
+                throw InputFiles.invalid(batch.name(), new MalformedDataException(line, e.problem()));
             }
         }
         // Files that were joined have a byte order mark each.

@@ -24,6 +24,7 @@ import org.parasift.io.internal.files.FileId;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.files.Partition;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.record.ArticleNames;
@@ -179,7 +180,7 @@ final class Records extends DocumentReader {
         String byNumber = idPrefix + record.number();
         Origin origin = own.isBlank() ? source : identified(source, own, byNumber);
         String id = own.isBlank() ? byNumber : origin.qualifiedIdOr(own);
-        String where = reader.place(record.line());
+        Phrase where = reader.place(record.line());
         if (record.problem().isPresent()) {
             Problem problem = record.problem().get().at(where);
             return new InputDocument.Failed(
@@ -263,8 +264,8 @@ final class Records extends DocumentReader {
         return reader.header();
     }
 
-    private String where(long line) {
-        return InputFiles.shown(name) + ":" + line;
+    private Phrase where(long line) {
+        return Phrase.line(InputFiles.shown(name), line);
     }
 
     @Override

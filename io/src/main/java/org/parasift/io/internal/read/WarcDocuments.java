@@ -17,6 +17,7 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.stream.Charsets;
 import org.parasift.io.internal.stream.IoMessages;
@@ -223,11 +224,17 @@ final class WarcDocuments extends DocumentReader {
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
             return Optional.of(InputDocument.ofPage(
-                    id, response(content, charset), options.whole(), where, origin, notices, options.markdown()));
+                    id,
+                    response(content, charset),
+                    options.whole(),
+                    Phrase.of(where),
+                    origin,
+                    notices,
+                    options.markdown()));
         }
         boolean known = Charsets.ofLabel(charset).isPresent()
                 || Charsets.whyUnavailable(charset).isPresent();
         String text = known || options.encoding().isPresent() ? response(content, charset) : decode(content, where);
-        return Optional.of(InputDocument.of(id, text, options.whole(), where, origin));
+        return Optional.of(InputDocument.of(id, text, options.whole(), Phrase.of(where), origin));
     }
 }

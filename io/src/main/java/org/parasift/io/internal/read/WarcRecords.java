@@ -34,7 +34,7 @@ final class WarcRecords {
     private static final MessageHeaders NO_HEADER = MessageHeaders.of();
     private static final int BUFFER = 1 << 16;
     private static final int MAX_HEADER = 1 << 20;
-    private static final String NO_RECORD = "no valid record header at byte ";
+    private static final Problem NO_RECORD = Problem.of("no valid record header");
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     /** Ends a file that was copied as text on Windows. */
@@ -53,7 +53,7 @@ final class WarcRecords {
     private boolean damaged;
 
     /** Damage that was found after an intact record and is reported next, or an empty string. */
-    private String pending = "";
+    private @Nullable Problem pending;
 
     /** A record's header and block, which must not be modified. A record with a problem is unusable. */
     @SuppressWarnings("ArrayRecordComponent") // entries are not compared
@@ -99,8 +99,8 @@ final class WarcRecords {
         if (damaged) {
             return null;
         }
-        if (!pending.isEmpty()) {
-            return end(NO_HEADER, Problem.of(pending).endingFile());
+        if (pending != null) {
+            return end(NO_HEADER, pending.endingFile());
         }
         MessageHeaders header = NO_HEADER;
         try {
@@ -111,7 +111,9 @@ final class WarcRecords {
             long start = in.getCount();
             WarcParser parser = readHeader();
             if (!parser.isFinished()) {
-                return end(parser.headers(), Problem.of(NO_RECORD + start).endingFile());
+                return end(
+                        parser.headers(),
+                        NO_RECORD.withDetail(" at byte " + start).endingFile());
             }
             boolean isArc = parser.version().getProtocol().equals("ARC");
             header = isArc ? withUtf8Address(parser.headers()) : parser.headers();
@@ -167,7 +169,8 @@ final class WarcRecords {
         String promised = header.first("Content-Length").orElse("");
         if (!promised.matches("\\d{1,18}")) {
             return end(
-                    header, Problem.of("no length (found '" + promised + "')").endingFile());
+                    header,
+                    Problem.of("no length").because("found '" + promised + "'").endingFile());
         }
         long length = Long.parseLong(promised);
         boolean oversized = length > largest;
@@ -175,12 +178,12 @@ final class WarcRecords {
         byte[] block = in.readNBytes((int) (oversized ? Math.min(length, BUFFER) : length));
         long found = block.length + IOUtils.skip(in, length - block.length);
         if (found < length) {
-            return end(header, Problem.of("cut off (" + found + " of " + length + " promised bytes)"));
+            return end(header, Problem.of("cut off").because(found + " of " + length + " promised bytes"));
         }
         if (!isAtRecordEnd(isArc, start, block)) {
-            String cause = "a wrong length or a damaged next record (no record begins after the " + length
-                    + " promised bytes)";
-            return end(header, Problem.of(cause).endingFile());
+            Problem problem = Problem.of("a wrong length or a damaged next record")
+                    .because("no record begins after the " + length + " promised bytes");
+            return end(header, problem.endingFile());
         }
         return new Entry(header, block, oversized ? Optional.of(RecordOptions.tooLarge(largest)) : Optional.empty());
     }
@@ -203,7 +206,7 @@ final class WarcRecords {
             fillsMembers = source instanceof BulkFilter filter
                     && filter.hasMemberBoundary(start, start)
                     && filter.hasMemberBoundary(end, stray);
-            pending = NO_RECORD + stray;
+            pending = NO_RECORD.withDetail(" at byte " + stray);
             // A damaged member may decompress to anything, and only its checksum further on shows that.
             IOUtils.skip(in, MAX_HEADER);
             return fillsMembers;
@@ -211,7 +214,7 @@ final class WarcRecords {
             if (e.intact() < end) {
                 throw e;
             }
-            pending = String.valueOf(e.getMessage());
+            pending = IoMessages.problemOf(e);
             return fillsMembers || e.intact() <= stray;
         }
     }

@@ -209,7 +209,7 @@ public final class ArticleFields {
                         articles.conflict
                                 .map(column -> "differ in " + quote(column))
                                 .orElse("may be separate texts"),
-                        options.name());
+                        Phrase.of(options.name()));
             }
         }
     }
@@ -283,7 +283,7 @@ public final class ArticleFields {
         return needsOrder ? Phrase.together(List.of(article, Phrase.naming(Setting.PARAGRAPH_COLUMN, ""))) : article;
     }
 
-    private void warn(String cause, String place) {
+    private void warn(String cause, Phrase place) {
         String column = name(Field.ARTICLE);
         Problem problem =
                 Problem.of("rows that share a value in " + quote(column) + " but " + cause + " are not joined");

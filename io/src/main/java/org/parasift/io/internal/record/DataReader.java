@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.field.Field;
 import org.parasift.io.internal.field.RecordOptions;
 import org.parasift.io.internal.field.WrittenText;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.stream.ByteWindow;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.io.internal.stream.Notices;
@@ -88,7 +89,7 @@ public abstract class DataReader implements Closeable {
     }
 
     /** Locates a line of the last record for messages: the file, the sheet unless it is the first, and the line. */
-    public String place(long line) {
+    public Phrase place(long line) {
         return options.place(line);
     }
 

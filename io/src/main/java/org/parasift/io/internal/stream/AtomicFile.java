@@ -15,6 +15,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * Replaces a file in one step once its new content is complete. Until then the content is in {@code NAME.parasift.partial},
@@ -117,8 +120,8 @@ public final class AtomicFile implements AutoCloseable {
         FileChannel channel = lock(partial);
         try {
             if (channel.size() < keep) {
-                throw new IOException(partial + " has " + channel.size() + " bytes instead of " + keep
-                        + " (start again without --resume)");
+                throw new ProblemException(Problem.of(partial + " has " + channel.size() + " bytes instead of " + keep)
+                        .withRemedy(Phrase.START_AGAIN));
             }
             channel.truncate(keep).position(keep);
             return new AtomicFile(

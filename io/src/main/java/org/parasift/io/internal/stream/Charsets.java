@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Quoting;
 
 /**
@@ -35,15 +36,17 @@ public final class Charsets {
         return name(label).filter(Charset::isSupported).map(Charset::forName);
     }
 
-    /** Returns an error message if browsers know a charset that this runtime lacks, and otherwise empty. */
-    public static Optional<String> whyUnavailable(String label) {
+    /** Returns the problem if browsers know a charset that this runtime lacks, and otherwise empty. */
+    public static Optional<Problem> whyUnavailable(String label) {
         String charset = "the charset " + Quoting.quote(label.strip());
         return name(label)
                 .filter(name -> !Charset.isSupported(name))
                 .map(name -> NOT_IN_JDK.contains(name)
-                        ? charset + ", which Java does not support (expected another; convert the text to UTF-8)"
-                        : charset + ", which this Java runtime lacks (expected one with the module jdk.charsets,"
-                                + " such as a full JDK)");
+                        ? Problem.of(charset + ", which Java does not support", "another")
+                                .withRemedy("convert the text to UTF-8")
+                        : Problem.of(
+                                charset + ", which this Java runtime lacks",
+                                "one with the module jdk.charsets, such as a full JDK"));
     }
 
     /**

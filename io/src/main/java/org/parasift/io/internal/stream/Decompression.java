@@ -22,7 +22,6 @@ import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.brotli.dec.BrotliInputStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
@@ -231,15 +230,15 @@ public final class Decompression {
                 Phrase remedy =
                         Phrase.clauses(", or ", Phrase.of("decompress the file with xz -d"), Phrase.LARGER_HEAP);
                 String cause = "an xz dictionary of " + xz.getMemoryNeeded() / 1024 + " MB, more than half the heap";
-                return new ProblemException(Problem.of(cause).withRemedy(remedy), CommandLineWording.OPTIONS, trouble);
+                return new ProblemException(Problem.of(cause).withRemedy(remedy), trouble);
             }
             boolean truncated = trouble instanceof EOFException || Zstandard.isTruncation(trouble);
             String what = truncated ? "truncated" : "damaged";
-            String said = String.valueOf(trouble.getMessage());
-            String message = said.startsWith(what)
-                    ? said
-                    : what + " data (after " + unpacked + " decompressed bytes: " + said + ")";
-            DamagedException damage = new DamagedException(message, truncated ? unpacked : 0);
+            Problem problem = trouble instanceof DamagedException known
+                    ? known.problem()
+                    : Problem.of(what + " data")
+                            .because("after " + unpacked + " decompressed bytes: " + trouble.getMessage());
+            DamagedException damage = new DamagedException(problem, truncated ? unpacked : 0);
             damage.initCause(trouble);
             return damage;
         }

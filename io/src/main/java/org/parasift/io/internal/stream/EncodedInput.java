@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.apache.commons.io.ByteOrderMark;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.problem.Phrase;
 
 /**
  * Converts a stream to an ASCII-compatible encoding, so that lines and values can be found before decoding. UTF-16,
@@ -149,7 +150,7 @@ public final class EncodedInput extends FilterInputStream {
         if (in instanceof Transcoded transcoded) {
             transcoded.onUtf8 = line -> notices.add(
                     "UTF-8 was read as " + charset.name() + ", which garbles it; convert the rest of the file to UTF-8",
-                    file + ":" + line);
+                    Phrase.line(file, line));
             transcoded.reportUtf8();
         }
     }

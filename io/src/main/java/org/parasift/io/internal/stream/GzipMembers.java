@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import org.parasift.io.internal.problem.Problem;
 
 /*
  * The available gzip readers lose data or stall. GzipCompressorInputStream of Commons Compress 1.28.0 returns only when
@@ -193,7 +194,8 @@ final class GzipMembers extends BulkFilter {
     }
 
     private DamagedException failure(String kind) {
-        return new DamagedException(kind + " gzip (after " + unpacked + " decompressed bytes)", unpackedBefore);
+        return new DamagedException(
+                Problem.of(kind + " gzip").because("after " + unpacked + " decompressed bytes"), unpackedBefore);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
 
@@ -32,9 +33,11 @@ public final class IoMessages {
         return switch (failure) {
             case MalformedDataException malformed -> malformed.problem();
             case ProblemException refusal -> refusal.problem();
+            case DamagedException damage -> damage.problem();
             case RuntimeException worded
             when worded.getCause() instanceof MalformedDataException located
-                    && !located.problem().place().isEmpty() -> located.problem();
+                    && located.problem().isLocated() -> located.problem();
+            case InvalidInputException invalid -> Problem.of(invalid.problem()).at(invalid.file(), invalid.line());
             default -> Problem.of(Objects.requireNonNullElseGet(failure.getMessage(), failure::toString));
         };
     }
@@ -76,10 +79,5 @@ public final class IoMessages {
 
     private static boolean isProse(String name) {
         return PROSE.matcher(name).find() && !EXTENSION.matcher(name).find();
-    }
-
-    /** Strips the location and details from an error message, so that failures can be counted by cause. */
-    public static String cause(String message) {
-        return message.replaceFirst("^.*?: (\\S+: )*", "").replaceFirst(";.*| \\(.*| at \\w+ \\d+.*", "");
     }
 }

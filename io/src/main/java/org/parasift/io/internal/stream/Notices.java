@@ -28,7 +28,7 @@ public final class Notices implements Serializable {
         private static final long serialVersionUID = 1;
 
         final Problem problem;
-        final ArrayList<String> first = new ArrayList<>();
+        final ArrayList<Phrase> first = new ArrayList<>();
         long count;
 
         Places(Problem problem) {
@@ -37,16 +37,26 @@ public final class Notices implements Serializable {
     }
 
     /** Adds a warning; {@code kind} is its message, and {@code place} the file and any line. */
-    public void add(String kind, String place) {
+    public void add(String kind, Phrase place) {
         add(byKind.computeIfAbsent(kind, _ -> new Places(Problem.of(kind))), place);
     }
 
+    /** Adds a warning about a whole file or a named record. */
+    public void add(String kind, String place) {
+        add(kind, Phrase.of(place));
+    }
+
     /** Adds a warning that may have a remedy. */
-    public void add(Problem problem, String place) {
+    public void add(Problem problem, Phrase place) {
         add(byKind.computeIfAbsent(problem.toString(), _ -> new Places(problem)), place);
     }
 
-    private static void add(Places places, String place) {
+    /** Adds such a warning about a whole file. */
+    public void add(Problem problem, String file) {
+        add(problem, Phrase.of(file));
+    }
+
+    private static void add(Places places, Phrase place) {
         places.count++;
         if (places.first.size() < PLACES && !places.first.contains(place)) {
             places.first.add(place);
@@ -54,18 +64,18 @@ public final class Notices implements Serializable {
     }
 
     /** Counts a skipped record and adds a warning. */
-    public void skip(String cause, String place) {
+    public void skip(String cause, Phrase place) {
         skip(cause, Phrase.none(), place);
     }
 
     /** Counts a skipped record and adds a warning with a remedy. */
-    public void skip(String cause, Phrase remedy, String place) {
+    public void skip(String cause, Phrase remedy, Phrase place) {
         skipped.merge(cause, 1L, Long::sum);
         add(Problem.of(cause + ", skipped").withRemedy(remedy), place);
     }
 
     /** Counts a record that was skipped because of an error, and adds that as a warning. */
-    public void skipUnreadable(Problem error, String place) {
+    public void skipUnreadable(Problem error, Phrase place) {
         skipped.merge(UNREADABLE, 1L, Long::sum);
         add(error.after(UNREADABLE + ", skipped: "), place);
     }
@@ -116,8 +126,8 @@ public final class Notices implements Serializable {
         List<Problem> problems = new ArrayList<>();
         for (Places places : byKind.values()) {
             long more = places.count - places.first.size();
-            problems.add(
-                    places.problem.at(String.join(", ", places.first) + (more > 0 ? " and " + more + " more" : "")));
+            Phrase first = Phrase.clauses(", ", places.first.toArray(Phrase[]::new));
+            problems.add(places.problem.at(more > 0 ? first.plus(" and " + more + " more") : first));
         }
         return List.copyOf(problems);
     }

@@ -146,7 +146,7 @@ public final class TextDecoder {
 
     private MalformedDataException refusal(byte[] bytes, int at, long line, long offset) {
         if (bytes[at] == 0) {
-            return undecodable(line, Problem.of("NUL at byte " + offset, "text"));
+            return undecodable(line, Problem.of("NUL", "text").withDetail(" at byte " + offset));
         }
         if (source.isPresent() && !source.get().equals(StandardCharsets.UTF_8)) {
             // The conversion has changed the byte and its offset.
@@ -154,8 +154,12 @@ public final class TextDecoder {
             return undecodable(
                     line, Problem.of("malformed bytes", source.get().name()).withRemedy(remedy));
         }
-        String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", bytes[at], offset);
-        return undecodable(line, Problem.of(found, "UTF-8").withRemedy(isOtherwiseUtf8(bytes) ? REPAIR : NAME_CHARSET));
+        String found = String.format(Locale.ROOT, "byte 0x%02X", bytes[at]);
+        return undecodable(
+                line,
+                Problem.of(found, "UTF-8")
+                        .withDetail(" at offset " + offset)
+                        .withRemedy(isOtherwiseUtf8(bytes) ? REPAIR : NAME_CHARSET));
     }
 
     private static MalformedDataException undecodable(long line, Problem problem) {

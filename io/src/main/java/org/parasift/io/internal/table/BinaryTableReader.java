@@ -108,7 +108,7 @@ public final class BinaryTableReader extends DataReader {
     }
 
     @Override
-    public String place(long line) {
+    public Phrase place(long line) {
         return table.own.place(line);
     }
 
@@ -168,7 +168,7 @@ public final class BinaryTableReader extends DataReader {
         notices.skip(
                 "a row outside a table with a text column",
                 Phrase.see(Setting.TEXT_COLUMN),
-                options.name() + ":" + row.sheet() + ":" + row.number());
+                Phrase.line(options.name() + ":" + row.sheet(), row.number()));
     }
 
     /** Consumes the next row if it belongs to this sheet. */

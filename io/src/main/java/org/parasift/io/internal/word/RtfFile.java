@@ -15,6 +15,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.io.internal.binary.RowSource;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 import org.parasift.io.internal.word.RtfGroup.Destination;
 
 /*
@@ -82,7 +84,8 @@ final class RtfFile extends RtfListenerAdaptor {
             new RawRtfParser().parse(source, this);
             return body.finish();
         } catch (EOFException e) {
-            throw new IOException("a truncated " + KIND + " (it ends in line " + source.line() + ")", e);
+            throw new ProblemException(
+                    Problem.of("a truncated " + KIND).because("it ends in line " + source.line()), e);
         } catch (RuntimeException e) {
             throw RowSource.damaged(KIND, "line " + source.line() + ": ", e);
         }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** The font table of an RTF file, which determines the code page of each run. */
 final class RtfFonts {
@@ -93,8 +95,9 @@ final class RtfFonts {
         }
         int codePage = codePages.getOrDefault(resolve(font), documentCodePage);
         Charset charset = charsets.computeIfAbsent(codePage, RtfFonts::charset)
-                .orElseThrow(() -> new IOException("RTF in code page " + codePage + ", which this Java runtime lacks"
-                        + " (use one with the module jdk.charsets, or save the file as .docx)"));
+                .orElseThrow(() -> new ProblemException(
+                        Problem.of("RTF in code page " + codePage + ", which this Java runtime lacks")
+                                .withRemedy("use one with the module jdk.charsets, or save the file as .docx")));
         return new String(bytes, charset);
     }
 

@@ -15,6 +15,8 @@ import org.parasift.io.internal.binary.OfficePackage;
 import org.parasift.io.internal.binary.OfficePart;
 import org.parasift.io.internal.binary.RowSource;
 import org.parasift.io.internal.binary.TemporaryFile;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /**
  * Reads the paragraphs of a Word or RTF file, including those in tables, text boxes and notes. Tracked changes count as
@@ -62,7 +64,8 @@ public final class WordFile {
             throws IOException, XMLStreamException {
         String main = zip.mainPart("word/document.xml");
         if (!zip.has(main)) {
-            throw new IOException("a ZIP archive (expected a Word file; extract it with unzip and pass the folder)");
+            throw new ProblemException(
+                    Problem.of("a ZIP archive", "a Word file").withRemedy("extract it with unzip and pass the folder"));
         }
         WordStyles styles = WordStyles.read(zip, main);
         WordNotes notes = WordNotes.read(zip, main, styles, text);

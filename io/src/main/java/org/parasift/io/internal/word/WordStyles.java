@@ -7,6 +7,8 @@ import java.util.Map;
 import javax.xml.stream.XMLStreamException;
 import org.parasift.io.internal.binary.OfficePackage;
 import org.parasift.io.internal.binary.OfficePart;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
 
 /** The styles of a Word file (ECMA-376, 17.7), which can hide, raise or strike out a run, or set a symbol font. */
 final class WordStyles {
@@ -63,7 +65,8 @@ final class WordStyles {
                 readStyle(part);
             }
             if (styles.size() > MAX_STYLES) {
-                throw new IOException("a damaged Word file (more than " + MAX_STYLES + " styles)");
+                throw new ProblemException(
+                        Problem.of("a damaged Word file").because("more than " + MAX_STYLES + " styles"));
             }
         }
     }

@@ -15,7 +15,10 @@ import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.ids.IdQualifier;
 import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.record.JsonObject;
 
 /** The articles that the user keeps or drops in place of the topic filter. Immutable, and can be sent to Spark executors. */
@@ -122,16 +125,17 @@ public final class Rescue implements Serializable {
     }
 
     /** Returns the warnings about the listed ids that are not among those found in the input. */
-    public List<String> warnings(Collection<String> found) {
-        return Stream.concat(warning("--keep-ids", unmatched(found)), warning("--drop-ids", unmatchedDrops(found)))
+    public List<Problem> warnings(Collection<String> found) {
+        return Stream.concat(
+                        warning(Setting.KEEP_IDS, unmatched(found)), warning(Setting.DROP_IDS, unmatchedDrops(found)))
                 .toList();
     }
 
-    private static Stream<String> warning(String option, Set<String> ids) {
+    private static Stream<Problem> warning(Setting list, Set<String> ids) {
         return ids.isEmpty()
                 ? Stream.empty()
-                : Stream.of(option + ": " + NumberFormats.count(ids.size(), "id") + " matched no record: "
-                        + quoteFirst(ids));
+                : Stream.of(Problem.of(NumberFormats.count(ids.size(), "id") + " matched no record: " + quoteFirst(ids))
+                        .at(Phrase.of(list)));
     }
 
     /** Returns the lines that keep an id. An id that several records have keeps them all. */

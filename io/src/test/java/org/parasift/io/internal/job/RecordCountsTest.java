@@ -3,6 +3,7 @@ package org.parasift.io.internal.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.parasift.io.internal.problem.Problem;
 
 class RecordCountsTest {
     private final RecordCounts counts = new RecordCounts();
@@ -19,9 +20,16 @@ class RecordCountsTest {
     void whatWasSkippedOrFailedIsSaidByCause() {
         counts.add(1198);
         counts.skip("no label", 2);
-        counts.fail("my file.jsonl:3: broken JSON at column 7 (expected an object)");
-        counts.fail("my file.jsonl:9: broken JSON at column 1: what is this");
-        counts.fail("c.warc: http://a.example/: 3 of 9 promised bytes; the file may be cut off");
+        counts.fail(Problem.of("broken JSON", "an object")
+                .withDetail(" at column 7")
+                .at("my file.jsonl", 3));
+        counts.fail(Problem.of("broken JSON")
+                .withDetail(" at column 1: what is this")
+                .at("my file.jsonl", 9));
+        counts.fail(Problem.of("3 of 9 promised bytes")
+                .and("the file may be cut off")
+                .at("http://a.example/")
+                .at("c.warc"));
         assertThat(counts.line())
                 .contains("done      1,200 records read, 2 skipped (no label), 3 failed"
                         + " (2 × broken JSON, 1 × 3 of 9 promised bytes)");

@@ -3,11 +3,13 @@ package org.parasift.io.internal.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
+import org.parasift.io.internal.stream.Notices;
 
 class ProblemTest {
     private static final Problem MISNUMBERED =
@@ -59,6 +61,38 @@ class ProblemTest {
                 .withRemedy(Phrase.of("Train with ").plus(Setting.FROM_SCRATCH).plus("."));
         assertThat(problem).hasToString("the model is poor. Train with --from-scratch.");
         assertThat(problem.in(Wording.NO_SETTINGS)).isEqualTo("the model is poor.");
+    }
+
+    @Test
+    void eachFrontEndNamesTheLineInItsOwnWay() {
+        Wording fromZero = new Wording() {
+            @Override
+            public Optional<String> name(Setting setting, Optional<Value> value) {
+                return Optional.empty();
+            }
+
+            @Override
+            public String line(String file, long line) {
+                return "position " + (line - 1);
+            }
+        };
+        Notices notices = new Notices();
+        notices.skip("the text 'a.csv:3'", Phrase.line("a.csv", 3));
+        notices.skip("the text 'a.csv:3'", Phrase.line("a.csv", 9));
+        assertThat(notices.lines()).containsExactly("a.csv:3, a.csv:9: the text 'a.csv:3', skipped");
+        assertThat(notices.problems().getFirst().in(fromZero))
+                .isEqualTo("position 2, position 8: the text 'a.csv:3', skipped");
+    }
+
+    @Test
+    void theSummaryHasTheWholeCauseAndNothingElse() {
+        Problem problem = Problem.of("no column 'size (cm); net'", "a text")
+                .withDetail(" at byte 12")
+                .see(Setting.TEXT_COLUMN)
+                .at("12:30: news.csv", 7)
+                .endingFile();
+        assertThat(problem.summary()).isEqualTo("no column 'size (cm); net'");
+        assertThat(problem.fixedTo(Wording.NO_SETTINGS).summary()).isEqualTo(problem.summary());
     }
 
     @Test

@@ -101,14 +101,15 @@ public final class CorpusChecks {
     }
 
     /** Returns a warning if any labels are accepted suggestions of the labelling page. */
-    public static Optional<String> suggestionWarning(Corpus corpus) {
+    public static Optional<Problem> suggestionWarning(Corpus corpus) {
         List<Example> rows = corpus.counted();
         long accepted = rows.stream().filter(row -> row.metadata().accepted()).count();
         return accepted == 0
                 ? Optional.empty()
-                : Optional.of(
-                        accepted + " of " + rows.size() + " labels are accepted model suggestions, so scores on them"
-                                + " are not an independent test (label a test set with 'parasift label --blind')");
+                : Optional.of(Problem.of(
+                                accepted + " of " + rows.size()
+                                        + " labels are accepted model suggestions, so scores on them are not an independent test")
+                        .withRemedy(Phrase.of("label a test set with ").plus(Setting.BLIND_LABELLING)));
     }
 
     /** Creates the exception for a problem with the data as a whole. */

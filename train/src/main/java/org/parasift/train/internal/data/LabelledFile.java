@@ -110,8 +110,7 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<Problem> notes)
     private LabelledFile<T> withNotesOn(Corpus texts) {
         List<Problem> all = new ArrayList<>(notes);
         all.addAll(ReadLog.of(texts.warnings()).problems());
-        CorpusChecks.suggestionWarning(texts)
-                .ifPresent(warning -> all.add(Problem.of(warning).at(texts.name())));
+        CorpusChecks.suggestionWarning(texts).ifPresent(warning -> all.add(warning.at(texts.name())));
         return new LabelledFile<>(corpus, columns, all);
     }
 }

@@ -15,6 +15,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.output.FileChecksum;
+import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.MalformedDataException;
 import org.parasift.train.internal.finetune.FineTuner;
@@ -122,7 +123,8 @@ public final class ModelSaving {
         ArrayNode missed = answer.putArray("missed");
         new LabelAgreement(model, lesson.labels())
                 .unfollowed()
-                .forEach(group -> missed.add(group.problem() + ". " + group.advice()));
+                .forEach(group ->
+                        missed.add(group.problem() + ". " + group.advice().text(CommandLineWording.OPTIONS)));
         return answer;
     }
 

@@ -16,7 +16,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.report.Context;
-import org.parasift.train.internal.report.Wording;
+import org.parasift.train.internal.report.FeatureDescriptions;
 
 /** A model's suggested labels for the paragraphs of an article, with brief reasons. */
 final class Suggestions {
@@ -102,7 +102,7 @@ final class Suggestions {
         String families = why.strongest(why.reasons().size()).stream()
                 .filter(reason ->
                         side * reason.contribution() > 0 && !reason.feature().equals("bias"))
-                .map(reason -> Wording.subject(reason.feature()))
+                .map(reason -> FeatureDescriptions.subject(reason.feature()))
                 .distinct()
                 .limit(MAX_REASONS)
                 .collect(Collectors.joining(" and "));

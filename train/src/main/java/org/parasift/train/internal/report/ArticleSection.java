@@ -147,7 +147,7 @@ record ArticleSection(ReportData report, RowIds ids) {
     private static String reasons(Explanation why, Predicate<Reason> which) {
         String words = why.reasons().stream()
                 .filter(which)
-                .map(reason -> Wording.of(reason).replace("\n", "␊"))
+                .map(reason -> FeatureDescriptions.of(reason).replace("\n", "␊"))
                 .collect(Collectors.joining("; "));
         return words.isEmpty() ? NOTHING : words;
     }

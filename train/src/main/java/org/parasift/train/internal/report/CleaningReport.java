@@ -8,6 +8,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Template;
 import org.parasift.classify.internal.model.NewsModel;
 import org.parasift.classify.internal.parts.topic.TopicModel;
+import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.internal.html.Html;
 
@@ -137,7 +138,7 @@ public final class CleaningReport {
     private View summaryView() {
         return View.of("read", summary.read())
                 .and("keptTopics", summary.keptTopics())
-                .and("topicAdvice", summary.topicAdvice())
+                .and("topicAdvice", summary.topicAdvice(CommandLineWording.OPTIONS))
                 .and("removedFromAll", summary.removed())
                 .and("removedFromKept", summary.removedFromKept())
                 .and("keptInDoubt", summary.doubtful())

@@ -11,6 +11,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Wording;
 import org.parasift.text.Paragraph;
 
 /**
@@ -145,8 +146,8 @@ public final class CleaningSummary {
     }
 
     /** Says how to drop the articles whose topic is doubtful, if there are any: {@code use --topic-threshold 0.7}. */
-    public Optional<String> topicAdvice() {
-        return topics.advice();
+    public Optional<String> topicAdvice(Wording wording) {
+        return topics.advice().flatMap(advice -> advice.in(wording));
     }
 
     /** Describes all removed text, including that of dropped articles: {@code 6 of 12 paragraphs (39.5% of the text)}. */

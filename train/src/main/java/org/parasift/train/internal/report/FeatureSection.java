@@ -35,7 +35,7 @@ record FeatureSection(ReportData report) {
         return terms.stream()
                 .limit(STRONGEST)
                 .map(term -> View.bar(
-                        Wording.ofFeature(term.name()),
+                        FeatureDescriptions.ofFeature(term.name()),
                         term.effect() / terms.getFirst().effect(),
                         NumberFormats.signed(term.effect(), 3)))
                 .toList();
@@ -50,7 +50,10 @@ record FeatureSection(ReportData report) {
                     ? ", for " + labels.get(1) + " in " + NumberFormats.percent(column.positive())
                     : "";
             double fraction = column.size() / strongest.get(0).size();
-            bars.add(View.bar(Wording.ofFeature(column.column()), fraction, NumberFormats.score(column.size()) + side));
+            bars.add(View.bar(
+                    FeatureDescriptions.ofFeature(column.column()),
+                    fraction,
+                    NumberFormats.score(column.size()) + side));
         }
         return View.of("bars", bars).and("sample", report.rows(report.findings().sampled()));
     }

@@ -5,6 +5,8 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.parts.topic.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Setting;
 
 /** Counts the kept articles by how sure the topic filter is of them. Each is in exactly one count. Not thread-safe. */
 final class KeptTopics {
@@ -57,16 +59,20 @@ final class KeptTopics {
     }
 
     /** Names the threshold that drops the doubtful articles and no others, if there are any. */
-    Optional<String> advice() {
+    Optional<Phrase> advice() {
         return doubtful == 0
                 ? Optional.empty()
-                : Optional.of("use --topic-threshold " + NumberFormats.plain(reviewThreshold) + exceptions());
+                : Optional.of(Phrase.of("use ")
+                        .plus(Phrase.of(Setting.TOPIC_THRESHOLD, NumberFormats.plain(reviewThreshold)))
+                        .plus(exceptions()));
     }
 
-    private String exceptions() {
-        return protectedDoubtful == 0
-                ? ""
-                : " (" + NumberFormats.grouped(protectedDoubtful)
-                        + " would keep text because of --keep, --keep-at-least or a second language)";
+    private Phrase exceptions() {
+        if (protectedDoubtful == 0) {
+            return Phrase.none();
+        }
+        return Phrase.of(" (" + NumberFormats.grouped(protectedDoubtful) + " would keep text because of ")
+                .plus(Phrase.clauses(", ", Phrase.of(Setting.KEEP_PHRASE), Phrase.of(Setting.KEEP_AT_LEAST)))
+                .plus(" or a second language)");
     }
 }

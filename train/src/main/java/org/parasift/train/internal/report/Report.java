@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
@@ -114,7 +115,7 @@ public record Report(
                 .and("summary", new SummarySection(this, existingModel()).view().and("warnings", warnings))
                 .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
                 .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
-                .and("suggestions", CorpusChecks.suggestionWarning(corpus))
+                .and("suggestions", CorpusChecks.suggestionWarning(corpus).map(Problem::toString))
                 .and(
                         "selection",
                         selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view(removals)))

@@ -47,7 +47,7 @@ record RunSection(Outcome.SingleLabel run) {
 
     private static View followed(FollowedLabels labels) {
         List<String> missed = labels.missed().stream()
-                .map(group -> group.problem() + ". " + group.advice())
+                .map(group -> group.problem() + ". " + group.advice().text(CommandLineWording.OPTIONS))
                 .toList();
         return View.of("counts", labels.counts()).and("missed", missed);
     }

@@ -39,7 +39,7 @@ public final class UnknownLabels {
         for (Example row : corpus.examples()) {
             boolean unknown = row.isCounted() && !known.contains(row.label());
             if (unknown) {
-                String place = RowPlace.of(corpus, row) + " " + Quoting.quote(row.label());
+                Phrase place = RowPlace.of(corpus, row).plus(" " + Quoting.quote(row.label()));
                 notices.skip(
                         "a label that the model does not know", Phrase.of("the scores leave out these errors"), place);
                 context.counts().add(-1); // the row was counted as read

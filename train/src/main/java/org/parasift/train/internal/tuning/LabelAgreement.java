@@ -10,7 +10,9 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Quoting;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Example;
 
 /** Compares what a model removes with the labels that it was trained on, and explains the labels that it does not follow. */
@@ -28,30 +30,45 @@ public final class LabelAgreement {
      * @param problem their number and an example, as a sentence without a final stop
      * @param advice what the user can do, in whole sentences
      */
-    public record Unfollowed(String problem, String advice) {}
+    public record Unfollowed(String problem, Phrase advice) {}
 
     private enum Cause {
         CONFLICT(
                 "with the opposite label on the same text",
-                "Give both paragraphs the same label, unless their places justify the difference."),
-        TOPIC("on story text that the topic filter removes", "Pass --any-topic to keep articles on any topic."),
+                Phrase.of("Give both paragraphs the same label, unless their places justify the difference.")),
+        TOPIC(
+                "on story text that the topic filter removes",
+                Phrase.of("Pass ").plus(Setting.ANY_TOPIC).plus(" to keep articles on any topic.")),
         OFF_TOPIC(
                 "on whole articles that stay",
-                "The topic filter is off, does not check them, or found no story in them. For another topic than"
-                        + " geopolitics, use parasift train-topic."),
+                Phrase.of(
+                                "The topic filter is off, does not check them, or found no story in them. For another topic than"
+                                        + " geopolitics, use ")
+                        .plus(Setting.TOPIC_TRAINING)
+                        .plus(".")),
         STORY(
                 "on story text that is removed",
-                "Check the label. Raise --drop-threshold, or keep such lines with clean --keep PHRASE."),
+                checkLabel(Phrase.of("Raise ")
+                        .plus(Setting.DROP_THRESHOLD)
+                        .plus(", or keep such lines with ")
+                        .plus(Phrase.of(Setting.KEEP_PHRASE, "PHRASE")))),
         SPAM(
                 "on spam that stays",
-                "Check the label. Label such lines in more articles, or remove them with clean --drop PHRASE.");
+                checkLabel(Phrase.clauses(
+                        ", or ",
+                        Phrase.of("Label such lines in more articles"),
+                        Phrase.of("remove them with ").plus(Phrase.of(Setting.DROP_PHRASE, "PHRASE")))));
 
         final String description;
-        final String advice;
+        final Phrase advice;
 
-        Cause(String description, String advice) {
+        Cause(String description, Phrase advice) {
             this.description = description;
             this.advice = advice;
+        }
+
+        private static Phrase checkLabel(Phrase otherwise) {
+            return Phrase.clauses(" ", Phrase.of("Check the label."), otherwise.plus(" when you clean."));
         }
     }
 

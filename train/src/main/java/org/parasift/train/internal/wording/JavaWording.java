@@ -1,6 +1,7 @@
 package org.parasift.train.internal.wording;
 
 import java.util.Optional;
+import org.parasift.io.internal.problem.CommandLineWording;
 import org.parasift.io.internal.problem.Quoting;
 import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.problem.Wording;
@@ -24,6 +25,8 @@ public enum JavaWording implements Wording {
             case ANYWAY -> Optional.of("Training.anyway()");
             case MULTI_LABEL -> Optional.of("Training.ofMultiLabel");
             case JVM_OPTION -> value.map(given -> "java " + given.text());
+            // Only the command line can label articles.
+            case FOLDER_LABELLING, BLIND_LABELLING -> CommandLineWording.OPTIONS.name(setting, value);
             default -> this == FILES ? ofReading(setting, string) : Optional.empty();
         };
     }

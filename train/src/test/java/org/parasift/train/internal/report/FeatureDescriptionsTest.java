@@ -25,7 +25,7 @@ import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.token.Tailoring;
 
-class WordingTest {
+class FeatureDescriptionsTest {
     @ParameterizedTest
     @CsvSource(
             delimiterString = " => ",
@@ -52,7 +52,7 @@ class WordingTest {
                 "strange:thing<2 => 1 => strange:thing<2",
             })
     void featuresHaveWords(String feature, double value, String words) {
-        assertThat(Wording.of(new Reason(feature, value, 1))).isEqualTo(words);
+        assertThat(FeatureDescriptions.of(new Reason(feature, value, 1))).isEqualTo(words);
     }
 
     /** A new column without words fails here. */
@@ -71,15 +71,17 @@ class WordingTest {
                 Weighting.BINARY);
         assertThat(recipe.compile().columns())
                 .hasSizeGreaterThan(80)
-                .allSatisfy(
-                        column -> assertThat(Wording.knows(column)).as(column).isTrue());
+                .allSatisfy(column ->
+                        assertThat(FeatureDescriptions.knows(column)).as(column).isTrue());
         for (String column : List.of("meaning:bridge", "memory:template-sites")) {
-            assertThat(Wording.knows(column)).as(column).isTrue();
+            assertThat(FeatureDescriptions.knows(column)).as(column).isTrue();
         }
         List<String> ofNews = Files.readAllLines(Path.of("src/test/resources/tree-columns.txt")); // of release 0.5.0
         assertThat(ofNews).hasSizeGreaterThan(150).allSatisfy(column -> {
-            assertThat(Wording.knows(column)).as(column).isTrue();
-            assertThat(Wording.subject(column)).doesNotContain(":").containsPattern("^(its|the|how|other) ");
+            assertThat(FeatureDescriptions.knows(column)).as(column).isTrue();
+            assertThat(FeatureDescriptions.subject(column))
+                    .doesNotContain(":")
+                    .containsPattern("^(its|the|how|other) ");
         });
     }
 

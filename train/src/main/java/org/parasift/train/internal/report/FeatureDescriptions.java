@@ -12,13 +12,13 @@ import org.parasift.io.internal.stream.Resources;
  * Describes features in words, using {@code wording.txt}. There, {@code =} marks a number, {@code ?} a flag, and
  * {@code :} a whole feature family; {@code *} in a name matches any detail. For example, {@code word:read more} becomes {@code words “read more”}.
  */
-public final class Wording {
-    private static final Map<String, String> WORDS = Resources.text(Wording.class, "wording.txt")
+public final class FeatureDescriptions {
+    private static final Map<String, String> WORDS = Resources.text(FeatureDescriptions.class, "wording.txt")
             .lines()
             .map(line -> line.split(" ", 3))
             .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1] + parts[2], (first, last) -> last));
 
-    private Wording() {}
+    private FeatureDescriptions() {}
 
     /** Describes a reason, including its value. */
     public static String of(Reason reason) {
