@@ -11,7 +11,9 @@ import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.ids.QualifiedId;
 import org.parasift.io.internal.json.JsonSyntax;
+import org.parasift.io.internal.record.ArticleNames;
 import org.parasift.io.internal.record.JsonObject;
 import org.parasift.io.internal.record.TableRow;
 import org.parasift.text.Article;
@@ -21,6 +23,12 @@ record RecordText(InputDocument.Text source) implements Document.Text {
     @Override
     public String id() {
         return source.id();
+    }
+
+    @Override
+    public String uniqueId() {
+        String position = source.origin().position();
+        return position.isEmpty() ? id() : new QualifiedId(ArticleNames.original(id()), position, false).id();
     }
 
     @Override

@@ -39,6 +39,46 @@ class DocumentsTest {
     }
 
     @Test
+    void eachRecordHasAnIdThatNamesOnlyIt(@TempDir Path folder) throws IOException {
+        for (String month : List.of("june", "july")) {
+            Path own = Files.createDirectory(folder.resolve(month));
+
+            Files.writeString(own.resolve("4.txt"), "They met.\n");
+
+            Files.writeString(
+                    own.resolve("posts.json"),
+                    "[{\"id\": 17, \"text\": \"They met.\"}, {\"id\": 17, \"text\": \"They left.\"}]");
+        }
+        List<Document.Text> texts = new ArrayList<>();
+        try (Documents documents = ArticleIO.open(folder)) {
+            documents.forEachRemaining(document -> texts.add((Document.Text) document));
+        }
+        assertThat(texts).extracting(Document::id).containsExactly("./july/4", "17", "17", "./june/4", "17", "17");
+        assertThat(texts)
+                .extracting(Document.Text::uniqueId)
+                .containsExactly(
+                        "./july/4",
+                        "17#./july/posts:1",
+                        "17#./july/posts:2",
+                        "./june/4",
+                        "17#./june/posts:1",
+                        "17#./june/posts:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", textBlock = """
+            id,text␊17,They met.␊17,They left.␊,They spoke.␊                        => 17#in:1 17#in:2 in:3
+            article,paragraph,text␊17,0,They met.␊17,1,They left.␊18,0,They spoke.␊ => 17#in:1 18#in:3
+            """)
+    void theUniqueIdOfARowHasItsPosition(String table, String expected) throws IOException {
+        List<String> ids = new ArrayList<>();
+        try (Documents documents = open("in.csv", table)) {
+            documents.forEachRemaining(document -> ids.add(((Document.Text) document).uniqueId()));
+        }
+        assertThat(ids).containsExactly(expected.split(" "));
+    }
+
+    @Test
     void jsonMembersKeepTheirDigitsAndNesting() throws IOException {
         assertThat(first("in.jsonl", "{\"text\": \"They met.\", \"n\": 1.10, \"tags\": [\"a\"], \"by\": null}")
                         .fields())

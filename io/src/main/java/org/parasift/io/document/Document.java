@@ -22,6 +22,13 @@ public sealed interface Document {
 
     /** An article with its record's metadata. */
     non-sealed interface Text extends Document {
+        /**
+         * Returns an id that no other record of the input has, even if {@link #id} repeats within a file or across files.
+         *
+         * @return the input's id with the record's position, as in {@code 17#july:8}, or {@link #id} if the input has none
+         */
+        String uniqueId();
+
         /** {@return the text and its paragraphs} */
         Article article();
 

@@ -35,6 +35,7 @@ import org.parasift.text.Article;
  *     press export, or is from a text export and has subheadings
  * @param structure the structure, if the article is the text of HTML that was read for Markdown
  * @param line the bytes of a line or of a text file's article in Base64, unless they follow from its text
+ * @param position the id that the record would have without one of its own; empty if it has none
  * @param qualifiedId the parts of the article's id, if other records have its own id too
  */
 public record Origin(
@@ -48,6 +49,7 @@ public record Origin(
         Optional<WebPage> page,
         Optional<Outline> structure,
         String line,
+        String position,
         Optional<QualifiedId> qualifiedId) {
     /** The origin of a failure that has no record. */
     public static final Origin NONE = new Origin("", "", Format.TEXT, false, "");
@@ -80,6 +82,7 @@ public record Origin(
                 Optional.empty(),
                 Optional.empty(),
                 "",
+                "",
                 Optional.empty());
     }
 
@@ -91,7 +94,18 @@ public record Origin(
     /** Returns a copy with these records and, if they are paragraphs, the place of each. */
     public Origin withRecords(List<SourceRecord> all, List<ParagraphRow> places) {
         return new Origin(
-                file, folder, format, byteOrderMark, encoding, all, places, page, structure, line, qualifiedId);
+                file,
+                folder,
+                format,
+                byteOrderMark,
+                encoding,
+                all,
+                places,
+                page,
+                structure,
+                line,
+                position,
+                qualifiedId);
     }
 
     /** Returns a copy with the bytes of a text that is not a row or an object. */
@@ -108,13 +122,42 @@ public record Origin(
                 page,
                 structure,
                 encoded,
+                position,
                 qualifiedId);
     }
 
     /** Returns a copy with this subfolder, which has a slash after each name. */
     public Origin in(String where) {
         return new Origin(
-                file, where, format, byteOrderMark, encoding, records, paragraphs, page, structure, line, qualifiedId);
+                file,
+                where,
+                format,
+                byteOrderMark,
+                encoding,
+                records,
+                paragraphs,
+                page,
+                structure,
+                line,
+                position,
+                qualifiedId);
+    }
+
+    /** Returns a copy for an article that has an id of its own instead of this one. */
+    public Origin withPosition(String id) {
+        return new Origin(
+                file,
+                folder,
+                format,
+                byteOrderMark,
+                encoding,
+                records,
+                paragraphs,
+                page,
+                structure,
+                line,
+                id,
+                qualifiedId);
     }
 
     /** Returns a copy for an article whose own id other records have too. */
@@ -130,6 +173,7 @@ public record Origin(
                 page,
                 structure,
                 line,
+                position,
                 Optional.of(id));
     }
 
@@ -219,6 +263,7 @@ public record Origin(
                 newPage,
                 outline,
                 line,
+                position,
                 qualifiedId);
     }
 

@@ -57,14 +57,15 @@ public abstract class DocumentReader implements Closeable {
     }
 
     /**
-     * Adds a qualified id to the origin of a record if its own id needs one. Call this once for each record that has an id.
+     * Adds a record's position to its origin, and a qualified id if its own id needs one. Call this once for each record that has an id.
      *
      * @param position the id that the record would have without one of its own
      */
     final Origin identified(Origin origin, String own, String position) {
+        Origin placed = origin.withPosition(position);
         return ids.qualify(own, position, subfolder)
-                .map(origin::withQualifiedId)
-                .orElse(origin);
+                .map(placed::withQualifiedId)
+                .orElse(placed);
     }
 
     /** Returns the origin of an article in this file that is not a JSON object. */
