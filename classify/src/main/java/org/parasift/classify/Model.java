@@ -35,8 +35,8 @@ public abstract class Model {
     public abstract SortedMap<String, String> manifest();
 
     /**
-     * Replaces the manifest. Four of its entries record options that affect predictions: {@code markup}, {@code
-     * markup.release}, {@code templates.thresholds} and {@code topicFilter.dropThreshold}. They are kept unless the new
+     * Replaces the manifest. Five of its entries record options that affect predictions: {@code dropLabel}, {@code markup},
+     * {@code markup.release}, {@code templates.thresholds} and {@code topicFilter.dropThreshold}. They are kept unless the new
      * manifest has other values for them.
      *
      * @param manifest the new entries
