@@ -22,22 +22,24 @@ final class Headlines {
     private static final String OURS = "Parasift";
     private static final String SYSTEM = "System";
     private static final String UNDISTRIBUTED = "The data is not distributed.";
-    private static final String AG_NEWS = "AG News is public.";
 
-    private static final Pattern HELD_OUT_RUN = Pattern.compile("\\((\\d{1,9}) rows.*; classified agnews-test");
+    private static final Pattern HELD_OUT_RUN = Pattern.compile("\\((\\d{1,9}) rows.*; classified newsgroups-test");
+    private static final Pattern ONLY_GENERATED_TEXT =
+            Pattern.compile("^text generated from [^,]+, [^,]+, one paragraph");
+    private static final Pattern FORKS = Pattern.compile("(\\d{1,9}) fork");
     private static final Pattern ARTICLES = Pattern.compile("^(\\d[\\d,]{0,12}) articles");
     private static final Pattern TRAINING_ROWS = Pattern.compile("^(\\d[\\d,]{0,12}) training rows");
 
     private Headlines() {}
 
-    /** Returns the headlines that the reports provide, in page order. */
+    /** Returns the headlines that the reports provide, in page order: first those that a clone reproduces. */
     static List<Headline> of(List<StoredReport> reports) {
         return Stream.of(
-                        latest(reports, "peers", Headlines::boilerplate),
-                        latest(reports, "topic", Headlines::topic),
+                        latest(reports, "endtoend-newsgroups-train.*-jdk\\d+", Headlines::trainingTime),
+                        latest(reports, "tokenizers.*-jdk\\d+", Headlines::tokenizer),
                         latest(reports, "accuracy", Headlines::ownLabels),
-                        latest(reports, "endtoend-agnews-train.*-jdk\\d+", Headlines::trainingTime),
-                        latest(reports, "tokenizers-news-jdk\\d+", Headlines::tokenizer))
+                        latest(reports, "peers", Headlines::boilerplate),
+                        latest(reports, "topic", Headlines::topic))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -49,6 +51,95 @@ final class Headlines {
                 .filter(report -> report.stem().matches(stem))
                 .flatMap(report -> read.apply(report).stream())
                 .max(Comparator.comparing(headline -> condition(headline.report(), "Measured")));
+    }
+
+    private static Optional<Headline> trainingTime(StoredReport report) {
+        Matcher size = HELD_OUT_RUN.matcher(condition(report, "Input"));
+        if (!size.find()) {
+            return Optional.empty(); // without the test set, the accuracies are training scores
+        }
+        long rows = Long.parseLong(size.group(1));
+        List<Measurement> predictions = group(report, "EndToEnd predict");
+        Function<Measurement, Figure> figure = training -> new Figure(
+                training.ours() ? OURS : training.label(),
+                NumberFormats.fixed(rows / training.itemsPerSecond(), 1) + " s",
+                predictions.stream()
+                        .filter(prediction -> prediction.name().equals(training.name()))
+                        .map(Headlines::accuracyAndSpeed)
+                        .findFirst()
+                        .orElse(""));
+        return Rivals.of(group(report, "EndToEnd train"), Measurement::ours, Measurement::value)
+                .map(rivals -> new Headline(
+                        "Training time",
+                        report,
+                        "Time to train on the " + NumberFormats.grouped(rows)
+                                + " training posts of 20 Newsgroups, including start-up.",
+                        figure.apply(rivals.ours()),
+                        figure.apply(rivals.baseline()),
+                        withUnreliability(
+                                report,
+                                "Both have their default options, which suit fastText badly on this data set.",
+                                "Only Parasift cross-validates.",
+                                "Prediction uses one thread."),
+                        "./parasift bench endtoend --data DIR/newsgroups-train.csv --test DIR/newsgroups-test.csv"
+                                + " --trainings 3 --runs 3 --mb 70 --systems parasift,parasift2,fasttext-default",
+                        "20 Newsgroups is public, and the command needs `fasttext` on the PATH."));
+    }
+
+    private static String accuracyAndSpeed(Measurement prediction) {
+        String speed = "predicts " + speed(prediction);
+        String accuracy = prediction.more().get(SpeedPage.ACCURACY);
+        return accuracy == null
+                ? speed
+                : "test accuracy " + NumberFormats.percent(Double.parseDouble(accuracy)) + ", " + speed;
+    }
+
+    private static String speed(Measurement measurement) {
+        return Numbers.plain(measurement.value()) + " " + measurement.unit();
+    }
+
+    /** The command comes from the report, because any selection of the tokenizers can give this headline. */
+    private static Optional<Headline> tokenizer(StoredReport report) {
+        Matcher forks = FORKS.matcher(condition(report, "Method"));
+        if (!ONLY_GENERATED_TEXT.matcher(condition(report, "Input")).find() || !forks.find()) {
+            return Optional.empty(); // a clone lacks the text
+        }
+        Function<Measurement, Figure> figure = result -> new Figure(result.label(), speed(result), "");
+        return Rivals.of(group(report, "Tokenizers"), Measurement::ours, Measurement::value)
+                .map(rivals -> new Headline(
+                        "Tokenizer",
+                        report,
+                        "Throughput on English text that is generated from the seed articles, with one thread.",
+                        figure.apply(rivals.ours()),
+                        figure.apply(rivals.baseline()),
+                        withUnreliability(report, "The JVM is warmed up, and the tokenizers split words differently."),
+                        "./parasift bench "
+                                + report.speeds().orElseThrow().run().title().replace(", ", " ") + " --forks "
+                                + forks.group(1),
+                        "The command generates its own text."));
+    }
+
+    private static Optional<Headline> ownLabels(StoredReport report) {
+        String score = "Accuracy (%)";
+        Function<Row, Figure> figure = row ->
+                new Figure(row.system(), NumberFormats.percent(row.number(score).value()), "");
+        return Rivals.of(
+                        rows(report, "Dataset: agnews", score),
+                        Row::isOurs,
+                        row -> row.number(score).value())
+                .map(rivals -> new Headline(
+                        "Your own labels",
+                        report,
+                        "Accuracy on the test set of AG News, after training on a sample of "
+                                + count(TRAINING_ROWS, rivals.ours().table().text()) + "rows with four labels.",
+                        figure.apply(rivals.ours()),
+                        figure.apply(rivals.baseline()),
+                        withOverlap(
+                                rivals,
+                                score,
+                                "Parasift's settings were selected on the training rows, and are not its defaults."),
+                        "./parasift bench accuracy --data DIR --sets agnews",
+                        "AG News is public, but its files have all training rows, so your figures will differ."));
     }
 
     private static Optional<Headline> boilerplate(StoredReport report) {
@@ -113,75 +204,6 @@ final class Headlines {
 
     private static List<Row> labelled(List<Row> rows, String label) {
         return rows.stream().filter(row -> row.text("Label").equals(label)).toList();
-    }
-
-    private static Optional<Headline> ownLabels(StoredReport report) {
-        String score = "Accuracy (%)";
-        Function<Row, Figure> figure = row ->
-                new Figure(row.system(), NumberFormats.percent(row.number(score).value()), "");
-        return Rivals.of(
-                        rows(report, "Dataset: agnews", score),
-                        Row::isOurs,
-                        row -> row.number(score).value())
-                .map(rivals -> new Headline(
-                        "Your own labels",
-                        report,
-                        "Accuracy on the test set of AG News, after training on "
-                                + count(TRAINING_ROWS, rivals.ours().table().text()) + "rows with four labels.",
-                        figure.apply(rivals.ours()),
-                        figure.apply(rivals.baseline()),
-                        withOverlap(
-                                rivals,
-                                score,
-                                "Parasift's settings were selected on the training rows, and are not its defaults."),
-                        "./parasift bench accuracy --data DIR --sets agnews",
-                        AG_NEWS));
-    }
-
-    private static Optional<Headline> trainingTime(StoredReport report) {
-        Matcher size = HELD_OUT_RUN.matcher(condition(report, "Input"));
-        if (!size.find()) {
-            return Optional.empty(); // without the test set, the accuracies are training scores
-        }
-        long rows = Long.parseLong(size.group(1));
-        List<Measurement> predictions = group(report, "EndToEnd predict");
-        Function<Measurement, Figure> figure = training -> new Figure(
-                training.ours() ? OURS : training.label(),
-                NumberFormats.fixed(rows / training.itemsPerSecond(), 1) + " s",
-                predictions.stream()
-                        .filter(prediction -> prediction.name().equals(training.name()))
-                        .flatMap(prediction ->
-                                Stream.ofNullable(prediction.more().get(SpeedPage.ACCURACY)))
-                        .map(accuracy -> "test accuracy " + NumberFormats.percent(Double.parseDouble(accuracy)))
-                        .findFirst()
-                        .orElse(""));
-        return Rivals.of(group(report, "EndToEnd train"), Measurement::ours, Measurement::value)
-                .map(rivals -> new Headline(
-                        "Training time",
-                        report,
-                        "Time to train on " + NumberFormats.grouped(rows) + " rows of AG News, including start-up.",
-                        figure.apply(rivals.ours()),
-                        figure.apply(rivals.baseline()),
-                        withUnreliability(report, "Only Parasift cross-validates.", "Both have their default options."),
-                        "./parasift bench endtoend --data DIR/agnews-train.csv --test DIR/agnews-test.csv --trainings 3"
-                                + " --runs 3 --mb 70 --systems parasift,parasift2,fasttext-default",
-                        AG_NEWS));
-    }
-
-    private static Optional<Headline> tokenizer(StoredReport report) {
-        Function<Measurement, Figure> figure =
-                speed -> new Figure(speed.label(), Numbers.plain(speed.value()) + " " + speed.unit(), "");
-        return Rivals.of(group(report, "Tokenizers news.txt"), Measurement::ours, Measurement::value)
-                .map(rivals -> new Headline(
-                        "Tokenizer",
-                        report,
-                        "Throughput on news text, with one thread.",
-                        figure.apply(rivals.ours()),
-                        figure.apply(rivals.baseline()),
-                        withUnreliability(report, "The JVM is warmed up, and the tokenizers split words differently."),
-                        "./parasift bench tokenizers.parasift tokenizers.lucene tokenizers.regexWords --text news.txt"
-                                + " --forks 8",
-                        "The text is not distributed, but any file with one paragraph per line works."));
     }
 
     /** Parasift's first result, and the baseline with the highest score. */

@@ -18,7 +18,9 @@ import org.parasift.bench.report.TableValue.Estimate;
 
 class IndexPageTest {
     private static final String PEERS_COLUMNS = "System | Spam F1 | On-topic recall";
-    private static final String HELD_OUT = "trained on agnews-train.csv (1200 rows); classified agnews-test.csv";
+    private static final String HELD_OUT =
+            "trained on newsgroups-train.csv (1200 rows); classified newsgroups-test.csv";
+    private static final String GENERATED = "text generated from the seed articles, 10.0 MB";
 
     @Test
     void publishedIndexLeadsWithFiveResultsAndListsTheRestWithoutFigures() throws IOException {
@@ -26,7 +28,7 @@ class IndexPageTest {
         List<Headline> headlines = Headlines.of(reports);
         assertThat(headlines)
                 .extracting(Headline::title)
-                .containsExactly("Boilerplate", "Topic", "Your own labels", "Training time", "Tokenizer");
+                .containsExactly("Training time", "Tokenizer", "Your own labels", "Boilerplate", "Topic");
         IndexPage index = new IndexPage(reports);
         for (Headline headline : headlines) {
             assertThat(headline.caveats()).isNotEmpty();
@@ -94,17 +96,34 @@ class IndexPageTest {
                 endToEnd(100, run("2027-02-01T00:00:00Z", HELD_OUT), 4),
                 endToEnd(25, run("2027-01-01T00:00:00Z", HELD_OUT), 8));
         assertThat(Headlines.of(reports)).singleElement().satisfies(headline -> {
-            assertThat(headline.ours()).isEqualTo(new Figure("Parasift", "4.0 s", "test accuracy 90.0%"));
-            assertThat(headline.baseline()).isEqualTo(new Figure("fast", "2.0 s", "test accuracy 70.0%"));
+            assertThat(headline.ours())
+                    .isEqualTo(new Figure("Parasift", "4.0 s", "test accuracy 90.0%, predicts 1.00 MB/s"));
+            assertThat(headline.baseline())
+                    .isEqualTo(new Figure("fast", "2.0 s", "test accuracy 70.0%, predicts 2.00 MB/s"));
         });
         assertThat(new IndexPage(reports).markdown()).containsSubsequence("jdk100.md", "More reports", "jdk25.md");
     }
 
     @Test
     void accuracyOnTheTrainingRowsIsNoHeadline() {
-        String input = "trained on agnews-train.csv (1200 rows); classified the same rows";
+        String input = "trained on newsgroups-train.csv (1200 rows); classified the same rows";
         assertThat(Headlines.of(List.of(endToEnd(25, run("2027-01-01T00:00:00Z", input), 4))))
                 .isEmpty();
+    }
+
+    @Test
+    void tokenizerHeadlineHasTheCommandOfItsReport() {
+        assertThat(Headlines.of(List.of(tokenizers(GENERATED))))
+                .singleElement()
+                .extracting(Headline::command)
+                .isEqualTo("./parasift bench tokenizers.parasift tokenizers.lucene --forks 3");
+    }
+
+    @Test
+    void tokenizerRunOnTextThatACloneLacksIsNoHeadline() {
+        assertThat(Headlines.of(List.of(tokenizers(GENERATED + ", and news.txt, 10.0 MB"))))
+                .isEmpty();
+        assertThat(Headlines.of(List.of(tokenizers("news.txt, 10.0 MB")))).isEmpty();
     }
 
     @Test
@@ -141,28 +160,41 @@ class IndexPageTest {
                 program("train", "fast", 2, Map.of()),
                 program("predict", "parasift", 1, Map.of("right", "0.9")),
                 program("predict", "slow", 1, Map.of("right", "0.8")),
-                program("predict", "fast", 1, Map.of("right", "0.7")));
+                program("predict", "fast", 0.5, Map.of("right", "0.7")));
         Report report = new Report(run, measurements, JsonNodeFactory.instance.arrayNode());
-        return new StoredReport("endtoend-agnews-train-jdk" + jdk, SpeedPage.of(report), Optional.of(report));
+        return new StoredReport("endtoend-newsgroups-train-jdk" + jdk, SpeedPage.of(report), Optional.of(report));
+    }
+
+    private static StoredReport tokenizers(String text) {
+        RunInfo run = new RunInfo(
+                "tokenizers.parasift, tokenizers.lucene",
+                "2027-01-01T00:00:00Z",
+                "",
+                "",
+                2,
+                "",
+                "",
+                "",
+                "",
+                "",
+                "JMH throughput, 3 forks (interleaved)",
+                text + ", one paragraph per call",
+                Map.of());
+        List<Measurement> measurements = List.of(
+                measurement("Tokenizers", "parasift", 1, Map.of()), measurement("Tokenizers", "lucene", 4, Map.of()));
+        Report report = new Report(run, measurements, JsonNodeFactory.instance.arrayNode());
+        return new StoredReport(
+                "tokenizers.parasift-tokenizers.lucene-jdk25", SpeedPage.of(report), Optional.of(report));
     }
 
     private static Measurement program(String task, String name, double seconds, Map<String, String> more) {
+        return measurement("EndToEnd " + task, name, seconds, more);
+    }
+
+    private static Measurement measurement(String group, String name, double seconds, Map<String, String> more) {
         double speed = 1 / seconds;
         boolean ours = name.equals("parasift");
         return new Measurement(
-                "EndToEnd " + task,
-                task,
-                name,
-                name,
-                ours,
-                "MB/s",
-                speed,
-                speed,
-                speed,
-                "texts",
-                1200 * speed,
-                -1,
-                -1,
-                more);
+                group, group, name, name, ours, "MB/s", speed, speed, speed, "texts", 1200 * speed, -1, -1, more);
     }
 }
