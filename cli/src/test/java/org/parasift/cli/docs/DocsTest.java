@@ -66,6 +66,13 @@ class DocsTest {
     }
 
     @Test
+    void theReadmeShowsTheArticleThatItCleans() throws IOException {
+        String article = Files.readString(Run.PROJECT.resolve("docs/examples/article.txt"));
+        assertThat(Files.readString(Run.PROJECT.resolve("README.md")))
+                .containsSubsequence("```text\n" + article.strip() + "\n```", "clean docs/examples/article.txt\n");
+    }
+
+    @Test
     void theExampleOfTheArchitecturePageIsCleanedAsDescribed() throws IOException {
         String page = Files.readString(Run.PROJECT.resolve("docs/internals/architecture.md"));
         String example = page.split("```(text)?\n", -1)[1];
