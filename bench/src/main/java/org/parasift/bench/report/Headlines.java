@@ -78,7 +78,8 @@ final class Headlines {
                         figure.apply(rivals.baseline()),
                         withUnreliability(
                                 report,
-                                "Both have their default options, which suit fastText badly on this data set.",
+                                "Both have their default options.",
+                                "Those of fastText suit this data set badly, whereas Parasift's were chosen partly on its training rows.",
                                 "Only Parasift cross-validates.",
                                 "Prediction uses one thread."),
                         "./parasift bench endtoend --data DIR/newsgroups-train.csv --test DIR/newsgroups-test.csv"
