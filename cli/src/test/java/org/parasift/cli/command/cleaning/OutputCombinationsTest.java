@@ -109,7 +109,7 @@ public class OutputCombinationsTest {
             checkOutput(corpus, plan);
             checkRejects(corpus, plan);
             checkRestore(corpus, plan);
-            parse(folder.resolve("removed.jsonl"), plan);
+            parse(folder.resolve("removed.jsonl"), corpus, plan);
             assertThat(files(folder)).noneMatch(file -> file.toString().matches(".*\\.(partial|resume|templates)"));
         } catch (AssertionError | IOException | RuntimeException e) {
             throw new AssertionError("seed " + seed + ", " + plan + ": " + e.getMessage(), e);
@@ -156,7 +156,7 @@ public class OutputCombinationsTest {
     }
 
     private void checkOutput(RandomCorpus corpus, Plan plan) throws IOException {
-        Map<String, List<String>> lines = linesByKey(plan.output(), plan);
+        Map<String, List<String>> lines = linesByKey(plan.output(), corpus, plan);
         boolean hasBrokenRow =
                 corpus.content().contains(RandomCorpus.BROKEN) && plan.output().contains("sv");
         assertThat(lines.remove("")).as("row of the broken line").isEqualTo(hasBrokenRow ? List.of() : null);
@@ -175,7 +175,7 @@ public class OutputCombinationsTest {
         if (plan.rejects().isEmpty()) {
             return;
         }
-        Map<String, List<String>> lines = linesByKey(plan.rejects(), plan);
+        Map<String, List<String>> lines = linesByKey(plan.rejects(), corpus, plan);
         assertThat(lines.keySet()).as("rejects").hasSameElementsAs(keys(corpus, Item::offTopic));
         corpus.items().stream()
                 .filter(Item::offTopic)
@@ -206,11 +206,11 @@ public class OutputCombinationsTest {
     }
 
     /** Reads a file or folder, and returns the lines of text under each key. A repeated record repeats its lines. */
-    private Map<String, List<String>> linesByKey(String name, Plan plan) throws IOException {
+    private Map<String, List<String>> linesByKey(String name, RandomCorpus corpus, Plan plan) throws IOException {
         Map<String, List<String>> lines = new HashMap<>();
         Map<String, Integer> records = new HashMap<>();
         for (Path file : files(folder.resolve(name))) {
-            for (Map<String, String> record : parse(file, plan)) {
+            for (Map<String, String> record : parse(file, corpus, plan)) {
                 if ("error".equals(record.get("status"))) {
                     continue;
                 }
@@ -234,7 +234,7 @@ public class OutputCombinationsTest {
     }
 
     /** Parses a file strictly, without Parasift's own tolerant readers. */
-    private static List<Map<String, String>> parse(Path file, Plan plan) throws IOException {
+    private static List<Map<String, String>> parse(Path file, RandomCorpus corpus, Plan plan) throws IOException {
         String content;
         try (InputStream in = Decompression.open(Files.newInputStream(file), file.toString(), Integer.MAX_VALUE)) {
             content = new String(in.readAllBytes(), UTF_8);
@@ -247,13 +247,25 @@ public class OutputCombinationsTest {
             return table(
                     content, name.endsWith(".tsv") ? '\t' : ',', plan.flags().contains("--csv-safe"));
         }
+        // Output in the input's format keeps its byte order mark, its wrapper and its blank lines.
+        if (corpus.content().startsWith("\uFEFF")
+                && name.endsWith(corpus.format().suffix)
+                && !name.startsWith("removed")) {
+            content = content.replaceFirst("^\uFEFF", "");
+        }
         List<Map<String, String>> records = new ArrayList<>();
         if (name.endsWith(".json")) {
-            JsonNode array = JSON.readTree(content);
+            JsonNode tree = JSON.readTree(content);
+            boolean isWrapped = corpus.format() == Format.JSON_IN_WRAPPER && !name.startsWith("rejects");
+            JsonNode array = isWrapped ? tree.path("articles") : tree;
             assertThat(array.isArray()).as(name + " is an array").isTrue();
             array.forEach(object -> records.add(fields(object)));
         } else {
-            for (String line : content.lines().toList()) {
+            boolean keepsBlankLines =
+                    name.startsWith("out") && corpus.format().suffix.equals("jsonl");
+            for (String line : content.lines()
+                    .filter(line -> !(keepsBlankLines && line.isBlank()))
+                    .toList()) {
                 records.add(fields(JSON.readTree(line)));
             }
         }
