@@ -69,6 +69,9 @@ final class TsvParser implements RowParser {
 
     /** Finds out from the next rows whether every value with a comma is quoted, as in Excel's output. */
     void sampleCommas(BooleanSupplier stalled) throws IOException {
+        if (allQuoted) {
+            return;
+        }
         try {
             scanCommas(stalled);
         } catch (DamagedException e) {
@@ -78,13 +81,20 @@ final class TsvParser implements RowParser {
 
     private void scanCommas(BooleanSupplier stalled) throws IOException {
         boolean inQuotes = false;
+        int column = 0;
+        // The closing quote of the last quoted value. Tabs and line breaks before it start no value.
+        int close = NOT_QUOTED;
         int previous = '\t';
         for (int at = 0; at < SAMPLE; at++) {
             if ((at == window.size() && previous == '\n' && stalled.getAsBoolean()) || window.peek(at) < 0) {
                 return;
             }
             int next = window.peek(at);
-            inQuotes = (previous == '\t' || endsLine(previous)) ? next == '"' : inQuotes;
+            if (at > close && (previous == '\t' || endsLine(previous))) {
+                column = at > 0 && previous == '\t' ? column + 1 : 0;
+                inQuotes = next == '"';
+                close = inQuotes ? closingQuote(at, column) : NOT_QUOTED;
+            }
             if (next == ',') {
                 commasQuoted = inQuotes;
                 if (!inQuotes) {
