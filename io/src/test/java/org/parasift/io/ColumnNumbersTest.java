@@ -81,6 +81,7 @@ class ColumnNumbersTest {
         1 => 3 => a,One/b,Two                  => no column 3 (expected a number from 1 to 2 for --text-column)
         0 => 1 => 0,One/1,Two                  => no column 0 (expected a number from 1 to 2 for --label-column)
         2 => 2 => a,One/b,Two                  => --label-column 2 (expected another column than the text's)
+        b => b => a,b/x,One                    => --label-column 'b' (expected another column than the text's)
         1 => 2 => 0,1/a,One                    => no column '2' (expected it among the columns 0, 1;
         """)
     void refusalsNameTheRemedy(String label, String text, String table, String message) {

@@ -169,8 +169,13 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     /** Returns the index of the column that a field's number selects. Where numbers are names, none is a position. */
     private int position(Field field, List<String> among, int text) {
         int number = number(name(field));
-        if (number >= 0 && text != NONE && number(among.get(text).strip()) == number) {
-            Problem problem = Problem.of(Phrase.of(field.setting(), String.valueOf(number)));
+        boolean isTextNumber =
+                number >= 0 && text != NONE && number(among.get(text).strip()) == number;
+        if (isTextNumber || (text != NONE && find(field, among) == text)) {
+            Problem problem = Problem.of(
+                    isTextNumber
+                            ? Phrase.of(field.setting(), String.valueOf(number))
+                            : Phrase.naming(field.setting(), name(field)));
             throw new MalformedDataException(0, problem.expecting(Phrase.of("another column than the text's")));
         }
         boolean numbered = among.stream()
