@@ -226,7 +226,7 @@ class OwnTablesTest {
         Path test = Files.writeString(root.resolve("b.csv"), "text,label\n" + "goal,0\n".repeat(3) + "goal,1\n");
         Run result = run("evaluate", test, "-m", model());
         assertThat(result.out()).contains("macro average precision 0.500").containsPattern("\n0 +0.750\n1 +0.250\n");
-        assertThat(result.err()).contains("b.csv:5 ('1' but '0' in line 2): conflicting labels");
+        assertThat(result.err()).contains("b.csv:5 ('1' but '0' in ", "b.csv:2): conflicting labels");
     }
 
     @Test
