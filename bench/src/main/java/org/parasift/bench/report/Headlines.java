@@ -68,7 +68,10 @@ final class Headlines {
                         .map(Headlines::accuracyAndSpeed)
                         .findFirst()
                         .orElse(""));
-        return Rivals.of(group(report, "EndToEnd train"), Measurement::ours, Measurement::value)
+        // The fastest baseline may not have learned the task at all.
+        ToDoubleFunction<Measurement> accuracy =
+                training -> Double.parseDouble(training.more().getOrDefault(SpeedPage.ACCURACY, "0"));
+        return Rivals.of(group(report, "EndToEnd train"), Measurement::ours, accuracy)
                 .map(rivals -> new Headline(
                         "Training time",
                         report,
@@ -78,12 +81,13 @@ final class Headlines {
                         figure.apply(rivals.baseline()),
                         withUnreliability(
                                 report,
-                                "Both have their default options.",
-                                "Those of fastText suit this data set badly, whereas Parasift's were chosen partly on its training rows.",
+                                "Parasift has its default options, which were chosen partly on these training posts.",
+                                "The baseline is the most accurate one; the report also has fastText's defaults.",
                                 "Only Parasift cross-validates.",
                                 "Prediction uses one thread."),
                         "./parasift bench endtoend --data DIR/newsgroups-train.csv --test DIR/newsgroups-test.csv"
-                                + " --trainings 3 --runs 3 --mb 70 --systems parasift,parasift2,fasttext-default",
+                                + " --trainings 3 --runs 3 --mb 70 --fasttext='-lr 1 -epoch 25'"
+                                + " --systems parasift,fasttext-default,fasttext-own",
                         "20 Newsgroups is public, and the command needs `fasttext` on the PATH."));
     }
 

@@ -99,7 +99,7 @@ class IndexPageTest {
             assertThat(headline.ours())
                     .isEqualTo(new Figure("Parasift", "4.0 s", "test accuracy 90.0%, predicts 1.00 MB/s"));
             assertThat(headline.baseline())
-                    .isEqualTo(new Figure("fast", "2.0 s", "test accuracy 70.0%, predicts 2.00 MB/s"));
+                    .isEqualTo(new Figure("slow", "20.0 s", "test accuracy 80.0%, predicts 1.00 MB/s"));
         });
         assertThat(new IndexPage(reports).markdown()).containsSubsequence("jdk100.md", "More reports", "jdk25.md");
     }
