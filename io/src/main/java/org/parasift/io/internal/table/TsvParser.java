@@ -72,37 +72,37 @@ final class TsvParser implements RowParser {
         if (allQuoted) {
             return;
         }
-        try {
-            scanCommas(stalled);
-        } catch (DamagedException e) {
-            // The stream repeats the error once the rows before it have been read.
-        }
+        // Assuming it makes closingQuote accept every well-formed value with a comma.
+        commasQuoted = true;
+        commasQuoted = hasOnlyQuotedCommas(stalled);
     }
 
-    private void scanCommas(BooleanSupplier stalled) throws IOException {
-        boolean inQuotes = false;
+    private boolean hasOnlyQuotedCommas(BooleanSupplier stalled) throws IOException {
+        boolean hasComma = false;
         int column = 0;
         // The closing quote of the last quoted value. Tabs and line breaks before it start no value.
         int close = NOT_QUOTED;
         int previous = '\t';
-        for (int at = 0; at < SAMPLE; at++) {
-            if ((at == window.size() && previous == '\n' && stalled.getAsBoolean()) || window.peek(at) < 0) {
-                return;
-            }
-            int next = window.peek(at);
-            if (at > close && (previous == '\t' || endsLine(previous))) {
-                column = at > 0 && previous == '\t' ? column + 1 : 0;
-                inQuotes = next == '"';
-                close = inQuotes ? closingQuote(at, column) : NOT_QUOTED;
-            }
-            if (next == ',') {
-                commasQuoted = inQuotes;
-                if (!inQuotes) {
-                    return;
+        try {
+            for (int at = 0; at < SAMPLE; at++) {
+                if ((at == window.size() && previous == '\n' && stalled.getAsBoolean()) || window.peek(at) < 0) {
+                    break;
                 }
+                int next = window.peek(at);
+                if (at > close && (previous == '\t' || endsLine(previous))) {
+                    column = at > 0 && previous == '\t' ? column + 1 : 0;
+                    close = next == '"' ? closingQuote(at, column) : NOT_QUOTED;
+                }
+                if (next == ',' && at > close) {
+                    return false;
+                }
+                hasComma |= next == ',';
+                previous = next;
             }
-            previous = next;
+        } catch (DamagedException e) {
+            // The stream repeats the error once the rows before it have been read.
         }
+        return hasComma;
     }
 
     @Override

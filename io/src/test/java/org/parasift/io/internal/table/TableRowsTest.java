@@ -57,6 +57,7 @@ class TableRowsTest {
         t.tsv => id␉text␊1␉"a, b␊c, d"␊2␉"e, f"               => 2 a, b␊c, d | 4 e, f
         t.tsv => id␉text␊1␉"e, f"␊2␉"a␉b, c"                  => 2 e, f | 3 a\tb, c
         t.tsv => id␉text␊1␉"Stop␊2␉a, b"␊3␉"e, f"             => 2 "Stop | 3 a, b" | 4 "e, f"
+        t.tsv => id␉text␊1␉"Go," he said␊2␉"e, f"             => 2 "Go," he said | 3 "e, f"
         t.tsv => text␊"Go," he said␊"one␊two"                 => 2 "Go," he said | 3 one␊two
         t.tsv => id␉text␊1␉"5\\""␊2␉plain␊3␉"6\\""             => 2 5" | 3 plain | 4 6"
         t.tsv => text␉id␊"a \\"b\\" in C:\\\\"␉1                => 2 a "b" in C:\\
