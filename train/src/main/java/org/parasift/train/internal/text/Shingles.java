@@ -3,6 +3,7 @@ package org.parasift.train.internal.text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.parasift.features.internal.pool.ScratchPool;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -20,7 +21,7 @@ public final class Shingles {
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
 
     /** Reused, because for short texts allocation takes longer than filling it. */
-    private static final ThreadLocal<TokenizedArticle> ROOM = ThreadLocal.withInitial(TokenizedArticle::new);
+    private static final ScratchPool<TokenizedArticle> ROOM = new ScratchPool<>(TokenizedArticle::new);
 
     private Shingles() {}
 
@@ -39,7 +40,10 @@ public final class Shingles {
 
     /** Returns the shingles of an article in text order. */
     static long[] all(Article article) {
-        TokenizedArticle tokenized = ROOM.get();
+        return ROOM.use(tokenized -> all(article, tokenized));
+    }
+
+    private static long[] all(Article article, TokenizedArticle tokenized) {
         tokenized.fill(article, Tokenizer.standard());
         Tokens tokens = tokenized.tokens();
         long[] found = new long[tokens.size() + article.paragraphs().size()];
@@ -62,12 +66,16 @@ public final class Shingles {
      * like a sentence or with a bracket, unless most lines begin in lower case, as in an unedited transcript.
      */
     static LongStream ofReplies(Article article) {
+        return ROOM.use(tokenized -> ofReplies(article, tokenized));
+    }
+
+    private static LongStream ofReplies(Article article, TokenizedArticle tokenized) {
         List<String> lines = article.paragraphs().stream().map(article::text).toList();
         long inLowerCase = lines.stream()
                 .filter(line -> !line.isEmpty() && Character.isLowerCase(line.codePointAt(0)))
                 .count();
         boolean isUnedited = 2 * inLowerCase > lines.size();
-        TokenizedArticle tokenized = ROOM.get();
+
         tokenized.fill(article, Tokenizer.standard());
         LongStream.Builder replies = LongStream.builder();
         for (int p = 0; p < lines.size(); p++) {
