@@ -13,7 +13,7 @@ from ._errors import warn
 
 _PROGRESS = re.compile(r"^(?: *\d+ %|start  ).*\n", re.MULTILINE)
 _FILES = re.compile(r"^(?:wrote|next|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
-_SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
+_SKIPPED = re.compile(r"^parasift: (.*\bskipped\b.*)", re.MULTILINE)
 
 
 @dataclass(frozen=True)

@@ -11,10 +11,15 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.log.RemovalLog;
 import org.parasift.io.internal.log.Restorer;
 import org.parasift.io.internal.output.Checkpoint;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.stream.AtomicFile;
+import org.parasift.io.internal.stream.MalformedDataException;
 
 /**
  * The log that undoes a run in place. It is the file of {@code --removed}, or else a new file beside the target, which no run reads
@@ -115,7 +120,9 @@ public record InPlaceLog(Path target, Path file) {
 
         InvalidInputException difference() {
             String found = "bytes that restore could not give back, so the file was left unchanged";
-            return new InvalidInputException(target.toString(), line, found, "-o with another file");
+            Problem problem =
+                    Problem.of(found).expecting(Phrase.of(Setting.OUTPUT_FILE).plus(" with another file"));
+            return InputFiles.invalid(target.toString(), new MalformedDataException(line, problem));
         }
     }
 }

@@ -58,7 +58,7 @@ public sealed interface InputDocument {
         }
         Problem problem = remarks.isEmpty()
                 ? Problem.of("no paragraph", "a line that is not blank")
-                : Problem.of("no paragraph: " + remarks.getFirst());
+                : Problem.of("no paragraph").withDetail(": " + remarks.getFirst());
         return new Failed(id, problem.at(where));
     }
 
@@ -81,7 +81,10 @@ public sealed interface InputDocument {
         WebPage page = parsed.page();
         if (page.article().paragraphs().isEmpty() && !remarks.isEmpty()) {
             return new Failed(
-                    id, Problem.of("no paragraph: " + remarks.getFirst()).at(where));
+                    id,
+                    Problem.of("no paragraph")
+                            .withDetail(": " + remarks.getFirst())
+                            .at(where));
         }
         remarks.forEach(remark -> notices.add(remark, where));
         return whole || page.article().paragraphs().isEmpty()

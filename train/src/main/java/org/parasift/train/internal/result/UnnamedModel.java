@@ -20,6 +20,10 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.parts.markup.MarkupModel;
+import org.parasift.io.internal.problem.Phrase;
+import org.parasift.io.internal.problem.Problem;
+import org.parasift.io.internal.problem.ProblemException;
+import org.parasift.io.internal.problem.Setting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Sketches;
@@ -79,7 +83,7 @@ public final class UnnamedModel {
         try {
             return new UnnamedModel(file, Optional.of(reader.read()));
         } catch (ModelFormatException | JacksonException e) {
-            throw new IOException(refusal(file, "is not a model of this kind"), e);
+            throw new ProblemException(refusal(file, "is not a model of this kind"), e);
         }
     }
 
@@ -140,11 +144,15 @@ public final class UnnamedModel {
     /** Throws unless the manifest passes a test for the same data. */
     public void require(Predicate<Map<String, String>> isOfSameData) throws IOException {
         if (manifest.isPresent() && !isOfSameData.test(manifest.get())) {
-            throw new IOException(refusal(file, "is a model of other data"));
+            throw new ProblemException(refusal(file, "is a model of other data"));
         }
     }
 
-    private static String refusal(Path file, String what) {
-        return file + ": the file exists, and " + what + " (name another with -o, or this one to replace it)";
+    private static Problem refusal(Path file, String what) {
+        return Problem.of("the file exists, and " + what)
+                .withRemedy(Phrase.of("name another with ")
+                        .plus(Setting.OUTPUT_FILE)
+                        .plus(", or this one to replace it"))
+                .at(file.toString());
     }
 }
