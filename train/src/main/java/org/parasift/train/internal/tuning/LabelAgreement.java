@@ -60,6 +60,8 @@ public final class LabelAgreement {
                         Phrase.of("remove them with ").plus(Phrase.of(Setting.DROP_PHRASE, "PHRASE")))));
 
         final String description;
+
+        @SuppressWarnings("ImmutableEnumChecker") // phrases are immutable
         final Phrase advice;
 
         Cause(String description, Phrase advice) {
