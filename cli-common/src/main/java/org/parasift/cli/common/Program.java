@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
@@ -201,9 +202,12 @@ public final class Program {
     /** Prints an error, located in its file, and returns the given exit code. */
     private int complain(Throwable e, int code) {
         console.complain(
-                e instanceof FileSystemException trouble && trouble.getFile() != null
-                        ? IoMessages.problemIn(trouble.getFile(), trouble)
-                        : IoMessages.problemOf(e));
+                switch (e) {
+                    case FileSystemException trouble
+                    when trouble.getFile() != null -> IoMessages.problemIn(trouble.getFile(), trouble);
+                    case InvalidInputException invalid -> InputFiles.problemOf(invalid);
+                    default -> IoMessages.problemOf(e);
+                });
         return code;
     }
 

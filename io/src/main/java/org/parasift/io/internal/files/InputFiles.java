@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ReadOptionsWording;
 import org.parasift.io.internal.stream.Decompression;
 import org.parasift.io.internal.stream.MalformedDataException;
@@ -54,6 +55,14 @@ public final class InputFiles {
                 new InvalidInputException(file, found.line(), found.problem().in(ReadOptionsWording.JAVA));
         invalid.initCause(found.in(file));
         return invalid;
+    }
+
+    /** Returns the problem that such an exception reports, with its place kept apart. */
+    public static Problem problemOf(InvalidInputException invalid) {
+        return invalid.getCause() instanceof MalformedDataException found
+                        && found.problem().isLocated()
+                ? found.problem()
+                : Problem.of(invalid.problem()).at(invalid.file(), invalid.line());
     }
 
     /** Returns the last name of a path. */

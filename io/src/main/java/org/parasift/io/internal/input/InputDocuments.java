@@ -310,7 +310,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
             }
             return next == null || source.folder().isEmpty() ? next : inFolder(next);
         } catch (InvalidInputException e) {
-            return failed(IoMessages.problemOf(e));
+            return failed(InputFiles.problemOf(e));
         } catch (MalformedDataException e) {
             return failed(e.problem().at(InputFiles.shown(source.name()), e.line()));
         } catch (IOException e) {

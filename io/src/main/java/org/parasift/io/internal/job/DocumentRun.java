@@ -10,13 +10,13 @@ import java.util.function.Function;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.predictions.Layout;
 import org.parasift.io.internal.problem.Phrase;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.template.TemplateCoverage;
 import org.parasift.io.internal.write.Rescue;
 
@@ -157,7 +157,7 @@ public final class DocumentRun {
         try {
             return new Done<>(document, document, work.apply(document));
         } catch (InvalidInputException e) {
-            problem = IoMessages.problemOf(e);
+            problem = InputFiles.problemOf(e);
         } catch (RuntimeException e) {
             problem = context.problemOfRecord(document, e).orElseThrow(() -> e);
         } catch (OutOfMemoryError e) {

@@ -9,6 +9,7 @@ import java.util.zip.CRC32C;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.files.InputFiles;
 import org.parasift.io.internal.output.RecordOutput;
 import org.parasift.io.internal.predictions.PredictionRecords;
 import org.parasift.io.internal.problem.Phrase;
@@ -16,7 +17,6 @@ import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
-import org.parasift.io.internal.stream.IoMessages;
 import org.parasift.io.internal.stream.Notices;
 import org.parasift.io.internal.write.PredictedRows;
 
@@ -168,7 +168,7 @@ final class LineRun {
                 done.lines.append(labelLine.apply(text));
             }
         } catch (InvalidInputException e) {
-            fail(done, IoMessages.problemOf(e));
+            fail(done, InputFiles.problemOf(e));
         } catch (OutOfMemoryError e) {
             fail(
                     done,

@@ -11,7 +11,6 @@ import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.files.InputFiles;
-import org.parasift.io.internal.stream.IoMessages;
 
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record. A blank one is skipped, unless empty records are wanted. */
 final class Lines extends DocumentReader {
@@ -57,7 +56,7 @@ final class Lines extends DocumentReader {
             return new InputDocument.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
             return new InputDocument.Failed(
-                    id, IoMessages.problemOf(e), origin(Format.LINES).withBytes(source));
+                    id, InputFiles.problemOf(e), origin(Format.LINES).withBytes(source));
         }
     }
 

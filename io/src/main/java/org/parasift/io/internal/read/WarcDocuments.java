@@ -174,7 +174,7 @@ final class WarcDocuments extends DocumentReader {
                 default -> Optional.empty();
             };
         } catch (InvalidInputException e) {
-            return Optional.of(new InputDocument.Failed(id, IoMessages.problemOf(e)));
+            return Optional.of(new InputDocument.Failed(id, InputFiles.problemOf(e)));
         } catch (IOException | MalformedDataException e) {
             return Optional.of(failed(id, IoMessages.problemOf(e)));
         }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.problem.Problem;
 import org.parasift.io.internal.problem.ProblemException;
 
@@ -37,7 +36,7 @@ public final class IoMessages {
             case RuntimeException worded
             when worded.getCause() instanceof MalformedDataException located
                     && located.problem().isLocated() -> located.problem();
-            case InvalidInputException invalid -> Problem.of(invalid.problem()).at(invalid.file(), invalid.line());
+
             default -> Problem.of(Objects.requireNonNullElseGet(failure.getMessage(), failure::toString));
         };
     }
