@@ -32,7 +32,7 @@ class IndexPageTest {
         IndexPage index = new IndexPage(reports);
         for (Headline headline : headlines) {
             assertThat(headline.caveats()).isNotEmpty();
-            assertThat(List.of(index.markdown(), index.html()))
+            assertThat(List.of(index.markdown(), index.html().replace("&#39;", "'")))
                     .allSatisfy(page -> assertThat(page)
                             .containsSubsequence(
                                     headline.ours().value(),
