@@ -26,7 +26,7 @@ public enum JavaWording implements Wording {
             case MULTI_LABEL -> Optional.of("Training.ofMultiLabel");
             case JVM_OPTION -> value.map(given -> "java " + given.text());
             // Only the command line can label articles.
-            case FOLDER_LABELLING, BLIND_LABELLING -> CommandLineWording.OPTIONS.name(setting, value);
+            case FOLDER_LABELLING -> CommandLineWording.OPTIONS.name(setting, value);
             default -> this == FILES ? ofReading(setting, string) : Optional.empty();
         };
     }
