@@ -86,7 +86,7 @@ final class Headlines {
                                 "Only Parasift cross-validates.",
                                 "Prediction uses one thread."),
                         "./parasift bench endtoend --data DIR/newsgroups-train.csv --test DIR/newsgroups-test.csv"
-                                + " --trainings 3 --runs 3 --mb 70 --fasttext='-lr 1 -epoch 25'"
+                                + " --trainings 3 --runs 3 --mb 70 --fasttext '-lr 1 -epoch 25'"
                                 + " --systems parasift,fasttext-default,fasttext-own",
                         "20 Newsgroups is public, and the command needs `fasttext` on the PATH."));
     }

@@ -42,7 +42,7 @@ class SlowDocCommands {
             Map.entry("Soak\\.java \\d+", "Soak.java 1"),
             Map.entry("Templates\\.java scale \\d+", "Templates.java scale 1000"),
             Map.entry("(--(mb|train-mb|runs|trainings|forks)) \\d+", "$1 1"),
-            Map.entry(" --fasttext='[^']*'", ""),
+            Map.entry(" --fasttext '[^']*'", ""),
             Map.entry(",fasttext[\\w-]*", ""), // need not be installed
             Map.entry(
                     "bench endtoend(?!.*--data)",
