@@ -6,8 +6,8 @@ import org.parasift.io.internal.problem.Setting;
 import org.parasift.io.internal.problem.Wording;
 
 /**
- * Names the settings as arguments of the Python package. That sends one text per line of standard input, so it has no columns or
- * formats.
+ * Names the settings as arguments of the Python package. The package sends one text per line of standard input, so it has no
+ * settings for columns or formats.
  */
 enum PythonWording implements Wording {
     /** For a command that gets the texts of one call. */

@@ -25,7 +25,7 @@ public sealed interface Document {
         /**
          * Returns an id that no other record of the input has, even if {@link #id} repeats within a file or across files.
          *
-         * @return the input's id with the record's position, as in {@code 17#july:8}, or {@link #id} if the input has none
+         * @return the record's id and position, as in {@code 17#july:8}, or the generated {@link #id} if the record has no id
          */
         String uniqueId();
 

@@ -143,7 +143,7 @@ public record Origin(
                 qualifiedId);
     }
 
-    /** Returns a copy for an article that has an id of its own instead of this one. */
+    /** Returns a copy with the position of the record, such as {@code july:8}. */
     public Origin withPosition(String id) {
         return new Origin(
                 file,

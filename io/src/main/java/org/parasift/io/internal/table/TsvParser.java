@@ -72,7 +72,7 @@ final class TsvParser implements RowParser {
         if (allQuoted) {
             return;
         }
-        // Assuming it makes closingQuote accept every well-formed value with a comma.
+        // While this is set, closingQuote accepts every well-formed value with a comma, which the scan relies on.
         commasQuoted = true;
         commasQuoted = hasOnlyQuotedCommas(stalled);
     }
