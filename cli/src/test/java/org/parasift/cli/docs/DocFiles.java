@@ -116,7 +116,7 @@ final class DocFiles {
         return target;
     }
 
-    /** Writes small stand-ins for the public data sets. */
+    /** Writes small stand-ins for the data sets that the documented commands name. */
     static void data(Path folder) throws IOException {
         Random random = new Random(2);
         Files.copy(Run.PROJECT.resolve("docs/examples/tags.csv"), folder.resolve("reuters-train.csv"));
@@ -124,6 +124,7 @@ final class DocFiles {
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
         }
+        Files.writeString(folder.resolve("farms.csv"), table(random, true, 12));
     }
 
     private static String html(List<String> story, List<String> spam) {
