@@ -210,7 +210,8 @@ def tables(
         " Both select text for language models and also discard whole articles, which counts as dropping every"
         " paragraph.\n\n"
         "Intervals are 95%, from resampling sites. That understates the uncertainty of a score with few"
-        " errors, so `bench blind` reports a wider interval for Parasift's on-topic recall."
+        " errors, so `bench blind` reports a wider interval for Parasift's on-topic recall. That command also draws"
+        " its own random resamples, so its interval for the same spam F1 differs slightly."
     )
     html = (
         "Mean word 4-gram scores per page. Strict F1 also counts headlines, standfirsts and captions that the ground"
